@@ -579,12 +579,9 @@
           <version>2.46.1</version>
           <configuration>
             <java>
-              <googleJavaFormat>
-                <!-- The last version that runs on JDK 17. -->
-                <version>1.28.0</version>
-                <style>AOSP</style>
-              </googleJavaFormat>
-              <removeUnusedImports/>
+              <palantirJavaFormat>
+                <version>2.103.0</version>
+              </palantirJavaFormat>
             </java>
           </configuration>
           <executions>

@@ -60,10 +60,7 @@ public final class Main {
 
     private static void run(Supplier<Settings> reader) throws IOException, InterruptedException {
         Settings settings = reader.get();
-        FileDisk disk =
-                disk(
-                        Path.of(settings.text(Setting.DATA_DIR)),
-                        settings.count(Setting.DISK_RESERVE_BYTES));
+        FileDisk disk = disk(Path.of(settings.text(Setting.DATA_DIR)), settings.count(Setting.DISK_RESERVE_BYTES));
         // Two threads that initialize the same classes could wait for each other.
         LOADING_FEATURES.join();
         NodeConfig config = NodeConfig.of(settings, new GroupCounts(disk));
@@ -72,9 +69,7 @@ public final class Main {
         LOG.info("limits: {}", JsonWriter.write(config.allLimits()));
         warnOfFewFiles(settings, config);
         if (config.memory().limit() > config.memory().heapBytes()) {
-            LOG.warn(
-                    "the limits of memory add up to more than the heap: lower memory.tables,"
-                            + " or raise the heap");
+            LOG.warn("the limits of memory add up to more than the heap: lower memory.tables," + " or raise the heap");
         }
         if (config.systems().has(Systems.Name.PAYMENTS)
                 && config.payments().hasSandbox()
@@ -128,11 +123,8 @@ public final class Main {
 
     private static void warnOfFewFiles(Settings settings, NodeConfig config) {
         int connections = config.http().settings().sizes().connections();
-        if (connections == config.memory().connections()
-                && connections < settings.count(Setting.HTTP_CONNECTIONS)) {
-            LOG.info(
-                    "takes {} connections: more need a larger heap, or http.connections",
-                    connections);
+        if (connections == config.memory().connections() && connections < settings.count(Setting.HTTP_CONNECTIONS)) {
+            LOG.info("takes {} connections: more need a larger heap, or http.connections", connections);
         } else if (connections < settings.count(Setting.HTTP_CONNECTIONS)) {
             LOG.warn(
                     "takes {} connections instead of http.connections={}: the process may open only"
@@ -165,10 +157,7 @@ public final class Main {
     private static void stop(Node node) {
         LOG.info("stopping");
         try {
-            node.stop()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(STOP_SECONDS, TimeUnit.SECONDS);
+            node.stop().toCompletionStage().toCompletableFuture().get(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
             end(FAILED, "the stop was not clean: " + e);
         }

@@ -74,50 +74,32 @@ final class Node {
     Node(NodeConfig config, FileDisk disk, Features.Maker maker, Consumer<String> onDiskFailure) {
         this.config = config;
         this.disk = disk;
-        this.vertx =
-                Vertx.vertx(
-                        new VertxOptions()
-                                .setPreferNativeTransport(true)
-                                .setEventLoopPoolSize(config.loops().all()));
+        this.vertx = Vertx.vertx(new VertxOptions()
+                .setPreferNativeTransport(true)
+                .setEventLoopPoolSize(config.loops().all()));
         this.engines = new Engines(config, vertx);
         this.service = new NodeService(vertx);
-        this.peers =
-                config.peers()
-                        .network(config.groups().counts())
-                        .map(settings -> new PeerNetwork(vertx, settings, registry));
-        this.live =
-                new LiveLocations(
-                        config,
-                        vertx,
-                        engines,
-                        this::link,
-                        others(),
-                        disk.root(),
-                        this::trailBytes);
+        this.peers = config.peers()
+                .network(config.groups().counts())
+                .map(settings -> new PeerNetwork(vertx, settings, registry));
+        this.live = new LiveLocations(config, vertx, engines, this::link, others(), disk.root(), this::trailBytes);
         this.features = features(maker);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
-        this.machine =
-                NodeResources.real(
-                        storage.disk(),
-                        config.loops().isPinned() ? Pinning.on() : Pinning.off(),
-                        this::link,
-                        HazelcastDirectory.start(config.peers().directory(), registry),
-                        engines::sinks);
+        this.machine = NodeResources.real(
+                storage.disk(),
+                config.loops().isPinned() ? Pinning.on() : Pinning.off(),
+                this::link,
+                HazelcastDirectory.start(config.peers().directory(), registry),
+                engines::sinks);
         this.partitions = partitions(onDiskFailure);
-        this.data =
-                new DataGuard(
-                        vertx,
-                        disk,
-                        machine.entropy(),
-                        config.peers().node(),
-                        peers,
-                        partitions::standings,
-                        onDiskFailure);
+        this.data = new DataGuard(
+                vertx, disk, machine.entropy(), config.peers().node(), peers, partitions::standings, onDiskFailure);
         service.whenMissing(partitions::foundMissing);
         peers.ifPresent(this::join);
         live.join(service, features, partitions);
         live.register(registry);
-        OutboundWiring out = new OutboundWiring(vertx, service, features, config.access().egress());
+        OutboundWiring out =
+                new OutboundWiring(vertx, service, features, config.access().egress());
         this.access = new NodeAccess(config, out, registry);
         this.metrics = metrics(out);
         out.open(metrics.outside(), machine.clock());
@@ -135,7 +117,8 @@ final class Node {
     }
 
     private List<Feature<?>> features(Features.Maker maker) {
-        var payments = config.payments().settings(() -> address, () -> service.format().inUse());
+        var payments =
+                config.payments().settings(() -> address, () -> service.format().inUse());
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
@@ -167,41 +150,25 @@ final class Node {
     Future<Integer> start() {
         partitions.placement().awaitFiles(one -> live.isWhole(one) && metrics.isWhole(one));
         Upgrade upgrade = new Upgrade(peers, service);
-        NodeBudget budget =
-                new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
+        NodeBudget budget = new NodeBudget(config, disk.budget(), features, partitions, metrics::shortage);
         budget.register(registry);
         storage.register(registry);
-        NodeInfo info =
-                new NodeInfo(
-                        config,
-                        service,
-                        partitions,
-                        data,
-                        upgrade,
-                        registry,
-                        access.callers(),
-                        budget);
+        NodeInfo info = new NodeInfo(config, service, partitions, data, upgrade, registry, access.callers(), budget);
         return measureLoops()
                 .compose(done -> access.start())
                 .compose(done -> data.begin())
                 .compose(done -> storage.start(vertx))
                 .compose(done -> ports.deploy(info, access))
                 .onSuccess(port -> address = config.http().address(port))
-                .compose(
-                        port ->
-                                startPeers()
-                                        .compose(done -> partitions.deploy())
-                                        .compose(
-                                                done ->
-                                                        data.complete(
-                                                                partitions.placement()
-                                                                        ::isReplicated))
-                                        .compose(done -> alignShared())
-                                        .compose(done -> upgrade.atStart(config, partitions, vertx))
-                                        .onSuccess(done -> service.open())
-                                        .compose(done -> partitions.deployOthers())
-                                        .onSuccess(done -> metrics.start(port))
-                                        .map(done -> port));
+                .compose(port -> startPeers()
+                        .compose(done -> partitions.deploy())
+                        .compose(done -> data.complete(partitions.placement()::isReplicated))
+                        .compose(done -> alignShared())
+                        .compose(done -> upgrade.atStart(config, partitions, vertx))
+                        .onSuccess(done -> service.open())
+                        .compose(done -> partitions.deployOthers())
+                        .onSuccess(done -> metrics.start(port))
+                        .map(done -> port));
     }
 
     /** Completes when the node has been removed from its cluster, and should stop. */
@@ -215,15 +182,7 @@ final class Node {
 
     private NodeMetrics metrics(OutboundWiring out) {
         return new NodeMetrics(
-                config,
-                vertx,
-                registry,
-                out,
-                disk.root(),
-                this::link,
-                others(),
-                partitions,
-                this::hasDiskRoom);
+                config, vertx, registry, out, disk.root(), this::link, others(), partitions, this::hasDiskRoom);
     }
 
     /** Also called while the node is wired, before it has partitions. */
@@ -234,7 +193,9 @@ final class Node {
     /** Whether it serves, and leads the first partition of money. */
     private boolean leadsMoney() {
         return partitions.isComplete()
-                && partitions.leader(GroupKind.MONEY).equals(Optional.of(config.peers().node()));
+                && partitions
+                        .leader(GroupKind.MONEY)
+                        .equals(Optional.of(config.peers().node()));
     }
 
     private long trailBytes() {
@@ -250,8 +211,7 @@ final class Node {
     }
 
     private Future<Void> startPeers() {
-        return peers.map(others -> others.start().<Void>mapEmpty())
-                .orElse(Future.succeededFuture());
+        return peers.map(others -> others.start().<Void>mapEmpty()).orElse(Future.succeededFuture());
     }
 
     /**
@@ -261,8 +221,7 @@ final class Node {
         int loops = config.loops().all();
         NodeMeters.registerProcess(registry, vertx, disk.root());
         NodeMeters.countRefusals(registry, service);
-        return vertx.deployVerticle(
-                () -> new LoopLag(registry), new DeploymentOptions().setInstances(loops));
+        return vertx.deployVerticle(() -> new LoopLag(registry), new DeploymentOptions().setInstances(loops));
     }
 
     /**
@@ -288,13 +247,11 @@ final class Node {
     private Future<Void> alignShared() {
         Future<Void> all = Future.succeededFuture();
         for (Feature<?> feature : features) {
-            all =
-                    all.compose(
-                            done -> {
-                                Promise<Void> aligned = Promise.promise();
-                                service.align(feature, everywhere -> aligned.complete());
-                                return aligned.future();
-                            });
+            all = all.compose(done -> {
+                Promise<Void> aligned = Promise.promise();
+                service.align(feature, everywhere -> aligned.complete());
+                return aligned.future();
+            });
         }
         return all;
     }

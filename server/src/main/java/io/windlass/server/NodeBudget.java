@@ -47,28 +47,19 @@ record NodeBudget(
     /** The systems that refuse some or all writes on this node. */
     List<RefusedWrites> refused() {
         return config.systems().on().stream()
-                .flatMap(
-                        system ->
-                                shortage(system)
-                                        .map(
-                                                why ->
-                                                        new RefusedWrites(
-                                                                system.word(),
-                                                                why.resource(),
-                                                                why.detail()))
-                                        .stream())
+                .flatMap(system ->
+                        shortage(system)
+                                .map(why -> new RefusedWrites(system.word(), why.resource(), why.detail()))
+                                .stream())
                 .toList();
     }
 
     private Optional<Shortage> shortage(Systems.Name system) {
-        Optional<Shortage> outside =
-                system == Systems.Name.METRICS ? ofSamples.get() : Optional.empty();
-        return outside.or(
-                () ->
-                        features.stream()
-                                .filter(feature -> system.isNamed(feature.access().system()))
-                                .flatMap(feature -> shortage(feature).stream())
-                                .findFirst());
+        Optional<Shortage> outside = system == Systems.Name.METRICS ? ofSamples.get() : Optional.empty();
+        return outside.or(() -> features.stream()
+                .filter(feature -> system.isNamed(feature.access().system()))
+                .flatMap(feature -> shortage(feature).stream())
+                .findFirst());
     }
 
     private Optional<Shortage> shortage(Feature<?> feature) {
@@ -82,19 +73,15 @@ record NodeBudget(
     /** Writes the members of {@code GET /v1/info}. */
     void write(DocumentWriter out) {
         out.texts("systems", config.systems().words());
-        out.object(
-                "memory",
-                memory -> {
-                    memory.number("heap_bytes", config.memory().heapBytes());
-                    memory.number("limit_bytes", config.memory().limit());
-                    memory.list("parts", pools().stream().map(NodeBudget::part).toList());
-                });
-        out.object(
-                "disk",
-                space -> {
-                    space.number("free_bytes", disk.freeBytes());
-                    space.number("reserve_bytes", disk.reserveBytes());
-                });
+        out.object("memory", memory -> {
+            memory.number("heap_bytes", config.memory().heapBytes());
+            memory.number("limit_bytes", config.memory().limit());
+            memory.list("parts", pools().stream().map(NodeBudget::part).toList());
+        });
+        out.object("disk", space -> {
+            space.number("free_bytes", disk.freeBytes());
+            space.number("reserve_bytes", disk.reserveBytes());
+        });
         out.list("refusing_writes", refused());
     }
 
@@ -107,7 +94,9 @@ record NodeBudget(
     }
 
     private List<MemoryPool> pools() {
-        return config.memory().pools().values().stream().filter(pool -> pool.limit() > 0).toList();
+        return config.memory().pools().values().stream()
+                .filter(pool -> pool.limit() > 0)
+                .toList();
     }
 
     void register(MeterRegistry registry) {

@@ -53,22 +53,19 @@ final class NodeInfo implements NodeStatus {
         this.data = data;
         this.nodeId = config.peers().node();
         Document fixed = config.allLimits();
-        this.limits =
-                out -> {
-                    out.flag("key_required", !callers.isOpen());
-                    fixed.write(out);
-                };
+        this.limits = out -> {
+            out.flag("key_required", !callers.isOpen());
+            fixed.write(out);
+        };
         this.service = service;
         this.upgrade = upgrade;
-        this.cluster =
-                new ClusterAdmin(
-                        config,
-                        partitions,
-                        service,
-                        name ->
-                                upgrade.peers()
-                                        .filter(others -> others.isReachable(name))
-                                        .isPresent());
+        this.cluster = new ClusterAdmin(
+                config,
+                partitions,
+                service,
+                name -> upgrade.peers()
+                        .filter(others -> others.isReachable(name))
+                        .isPresent());
         PlacementMeters.register(registry, partitions);
         this.figures = new LiveFigures(registry, config.money().partitions(), budget.features());
     }
@@ -81,7 +78,8 @@ final class NodeInfo implements NodeStatus {
     @Override
     public Document info() {
         List<ReplicaStatus> standings = partitions.standings();
-        List<Document> groups = partitions.groups().stream().map(NodeInfo::group).toList();
+        List<Document> groups =
+                partitions.groups().stream().map(NodeInfo::group).toList();
         return out -> {
             out.text("name", "windlass");
             out.text("version", version());
@@ -129,17 +127,15 @@ final class NodeInfo implements NodeStatus {
     @Override
     public Optional<Unavailable> trouble() {
         if (!service.isOpen()) {
-            String why =
-                    partitions.standings().stream()
-                            .filter(ReplicaStatus::hasFailed)
-                            .map(ReplicaStatus::trouble)
-                            .findFirst()
-                            .orElseGet(data::waitsFor);
+            String why = partitions.standings().stream()
+                    .filter(ReplicaStatus::hasFailed)
+                    .map(ReplicaStatus::trouble)
+                    .findFirst()
+                    .orElseGet(data::waitsFor);
             return Optional.of(new Unavailable(Reason.STARTING, why));
         }
         if (!partitions.isComplete()) {
-            return Optional.of(
-                    new Unavailable(Reason.STARTING, "groups other than money are starting"));
+            return Optional.of(new Unavailable(Reason.STARTING, "groups other than money are starting"));
         }
         return partitions.trouble().map(why -> new Unavailable(Reason.NO_LEADER, why));
     }
@@ -164,9 +160,7 @@ final class NodeInfo implements NodeStatus {
 
     @Override
     public Future<Document> handOver() {
-        return partitions
-                .handOver()
-                .map(done -> out -> out.list("partitions", partitions.standings()));
+        return partitions.handOver().map(done -> out -> out.list("partitions", partitions.standings()));
     }
 
     @Override

@@ -54,13 +54,8 @@ final class NodeMeters {
         vertx.setPeriodic(
                 1,
                 SPACE_MILLIS,
-                timer ->
-                        vertx.executeBlocking(
-                                        () ->
-                                                space.look(
-                                                        directory.getUsableSpace(),
-                                                        directory.getTotalSpace()))
-                                .onSuccess(news -> news.ifPresent(LOG::warn)));
+                timer -> vertx.executeBlocking(() -> space.look(directory.getUsableSpace(), directory.getTotalSpace()))
+                        .onSuccess(news -> news.ifPresent(LOG::warn)));
     }
 
     private static Stream<String> certificates(NodeConfig config) {

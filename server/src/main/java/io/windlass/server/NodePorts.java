@@ -53,14 +53,11 @@ final class NodePorts {
         this.config = config;
         this.replies = ReplyRoom.of(config.memory().pool(MemoryPart.REPLIES));
         this.otherReplies =
-                new ReplyRoom(
-                        replies.pool().share(replies.pool().limit() / 4 * 3),
-                        replies.connectionBytesMax());
+                new ReplyRoom(replies.pool().share(replies.pool().limit() / 4 * 3), replies.connectionBytesMax());
         this.servers = new PortServers(vertx, config.loops().http());
-        this.features =
-                features.stream()
-                        .filter(one -> config.systems().serves(one.access().system()))
-                        .toList();
+        this.features = features.stream()
+                .filter(one -> config.systems().serves(one.access().system()))
+                .toList();
         this.service = service;
         this.leaders = leaders;
         this.registry = registry;
@@ -78,11 +75,9 @@ final class NodePorts {
         OpenConnections all = new OpenConnections(config.memory().pool(MemoryPart.CONNECTIONS));
         var bodies = config.memory().pool(MemoryPart.REQUESTS);
         SharedHttp shared =
-                SharedHttp.of(registry, access.callers(), bodies, all)
-                        .withReplies(otherReplies.pool(), replies.pool());
+                SharedHttp.of(registry, access.callers(), bodies, all).withReplies(otherReplies.pool(), replies.pool());
         SharedHttp open = metrics.serve(shared, info.version());
-        SharedBinary alone =
-                SharedBinary.of(registry, shared.callers(), all, shared.allBodies(), replies);
+        SharedBinary alone = SharedBinary.of(registry, shared.callers(), all, shared.allBodies(), replies);
         SharedBinary sharedBinary = config.peers().nodes().isEmpty() ? alone : alone.with(leaders);
         BinarySettings binary = config.binary().settings();
         return servers.deploy(
@@ -93,13 +88,11 @@ final class NodePorts {
                 .onSuccess(info::binaryPort)
                 .compose(port -> resp(shared, all))
                 .compose(port -> queue.deploy(registry, shared, all, otherReplies))
-                .compose(
-                        port ->
-                                servers.deploy(
-                                        "HTTP",
-                                        () -> new HttpVerticle(http, features, service, info, open),
-                                        HttpVerticle::port,
-                                        http.address()));
+                .compose(port -> servers.deploy(
+                        "HTTP",
+                        () -> new HttpVerticle(http, features, service, info, open),
+                        HttpVerticle::port,
+                        http.address()));
     }
 
     private Future<Integer> resp(SharedHttp http, OpenConnections all) {
@@ -107,8 +100,7 @@ final class NodePorts {
             return Future.succeededFuture();
         }
         RespSettings settings = config.resp().get();
-        SharedResp shared =
-                SharedResp.of(registry, http.callers(), all, http.bodies(), otherReplies);
+        SharedResp shared = SharedResp.of(registry, http.callers(), all, http.bodies(), otherReplies);
         return servers.deploy(
                 "Redis protocol",
                 () -> shared.server(settings, features, service),

@@ -33,8 +33,7 @@ final class PortServers {
             String protocol, Supplier<V> maker, ToIntFunction<V> port, Address address) {
         List<V> servers = Stream.generate(maker).limit(instances).toList();
         Iterator<V> next = servers.iterator();
-        return vertx.deployVerticle(
-                        next::next, new DeploymentOptions().setInstances(servers.size()))
+        return vertx.deployVerticle(next::next, new DeploymentOptions().setInstances(servers.size()))
                 .map(this::remember)
                 .map(done -> port.applyAsInt(servers.get(0)))
                 .onSuccess(there -> LOG.info("{} on {}", protocol, address.withPort(there)))
@@ -44,12 +43,10 @@ final class PortServers {
     private static Future<Integer> cannotListen(Address address, Throwable problem) {
         String place = address.withPort(address.port());
         String message = String.valueOf(problem.getMessage());
-        String why =
-                message.contains("Address already in use")
-                        ? "another process uses the port. Stop it, or set another port"
-                        : message;
-        return Future.failedFuture(
-                new IOException("cannot listen on " + place + ": " + why, problem));
+        String why = message.contains("Address already in use")
+                ? "another process uses the port. Stop it, or set another port"
+                : message;
+        return Future.failedFuture(new IOException("cannot listen on " + place + ": " + why, problem));
     }
 
     /** Closes all of them, port by port. */

@@ -31,13 +31,11 @@ record QueuePort(
         WireNodes nodes) {
 
     /** Completes with the port, 0 if there is none. */
-    Future<Integer> deploy(
-            MeterRegistry registry, SharedHttp http, OpenConnections all, ReplyRoom replies) {
+    Future<Integer> deploy(MeterRegistry registry, SharedHttp http, OpenConnections all, ReplyRoom replies) {
         if (settings.isEmpty()) {
             return Future.succeededFuture(0);
         }
-        SharedWire shared =
-                SharedWire.of(registry, http.callers(), all, http.bodies(), replies, nodes);
+        SharedWire shared = SharedWire.of(registry, http.callers(), all, http.bodies(), replies, nodes);
         return servers.deploy(
                 "Kafka protocol",
                 () -> shared.server(settings.get(), features, service),

@@ -32,8 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "windlass",
         description =
-                "One server for wallets, payments, hotels, leaderboards, friends, places,"
-                        + " queues and metrics.",
+                "One server for wallets, payments, hotels, leaderboards, friends, places," + " queues and metrics.",
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
         versionProvider = Verbs.Version.class,
@@ -42,12 +41,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "[VERB]",
         commandListHeading = "Verbs:%n",
         exitCodeListHeading = "Exit codes:%n",
-        exitCodeList = {
-            "0:done",
-            "1:failed",
-            "2:wrong arguments or settings",
-            "3:a check found a fault"
-        },
+        exitCodeList = {"0:done", "1:failed", "2:wrong arguments or settings", "3:a check found a fault"},
         subcommands = {
             Verbs.Serve.class,
             StatusVerb.class,
@@ -125,7 +119,8 @@ public final class Verbs {
                 "Load it with: source <(windlass completion)"
             })
     static final class Completion implements Runnable {
-        @Spec CommandSpec spec;
+        @Spec
+        CommandSpec spec;
 
         @Override
         public void run() {

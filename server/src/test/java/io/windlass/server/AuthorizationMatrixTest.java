@@ -50,7 +50,9 @@ class AuthorizationMatrixTest {
     private static final Set<Scope> WRITES = EnumSet.of(Scope.WRITE);
     private static final Set<Scope> READS = EnumSet.of(Scope.READ, Scope.WRITE);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private final Map<String, KeySecret> keys = new HashMap<>();
     private final HttpClient client = HttpClient.newHttpClient();
     private Node node;
@@ -67,20 +69,13 @@ class AuthorizationMatrixTest {
                 lines.add(secret.key(tenant, words(scopes)).orElseThrow().line());
             }
         }
-        Settings settings =
-                new Settings(
-                        Map.of(
-                                Setting.HTTP_PORT, "0",
-                                Setting.BINARY_PORT, "0",
-                                Setting.HTTP_KEYS, String.join(",", lines),
-                                Setting.LOG_SEGMENT_BYTES, "16777216"));
+        Settings settings = new Settings(Map.of(
+                Setting.HTTP_PORT, "0",
+                Setting.BINARY_PORT, "0",
+                Setting.HTTP_KEYS, String.join(",", lines),
+                Setting.LOG_SEGMENT_BYTES, "16777216"));
         FileDisk disk = FileDisk.open(directory);
-        node =
-                new Node(
-                        NodeConfig.of(settings, new GroupCounts(disk)),
-                        disk,
-                        Features::with,
-                        cause -> {});
+        node = new Node(NodeConfig.of(settings, new GroupCounts(disk)), disk, Features::with, cause -> {});
         port = node.start().await();
     }
 
@@ -91,18 +86,14 @@ class AuthorizationMatrixTest {
 
     @Test
     void aFieldThatRaisesTheScopeIsRefusedWithoutIt() throws Exception {
-        for (Endpoint<?> endpoint :
-                Features.all().stream()
-                        .<Endpoint<?>>flatMap(one -> one.endpoints().stream())
-                        .toList()) {
+        for (Endpoint<?> endpoint : Features.all().stream()
+                .<Endpoint<?>>flatMap(one -> one.endpoints().stream())
+                .toList()) {
             if (endpoint.access() instanceof Access.Raised raised) {
                 for (Access.Condition<?> condition : raised.conditions()) {
-                    Map<String, String> values =
-                            Map.of(condition.field().name(), condition.example());
-                    assertEquals(
-                            403, call(endpoint, values, OWN, WRITES).status(), values::toString);
-                    assertNotEquals(
-                            403, call(endpoint, values, OWN, ALL).status(), values::toString);
+                    Map<String, String> values = Map.of(condition.field().name(), condition.example());
+                    assertEquals(403, call(endpoint, values, OWN, WRITES).status(), values::toString);
+                    assertNotEquals(403, call(endpoint, values, OWN, ALL).status(), values::toString);
                 }
             }
         }
@@ -119,9 +110,8 @@ class AuthorizationMatrixTest {
         for (Feature<?> feature : Features.all()) {
             for (Endpoint<?> endpoint : feature.endpoints()) {
                 // The requests of this test change the audit trail and the list of transfers.
-                boolean isChanged =
-                        endpoint.method() == Endpoint.Method.GET
-                                && endpoint.path().matches("/v1/(audit/actions|transfers)");
+                boolean isChanged = endpoint.method() == Endpoint.Method.GET
+                        && endpoint.path().matches("/v1/(audit/actions|transfers)");
                 if (!makesNew(endpoint) && !isChanged) {
                     assertEquals(
                             shape(call(endpoint, Map.of("account_id", "alice"), OTHER, ALL)),
@@ -132,12 +122,7 @@ class AuthorizationMatrixTest {
         }
         assertEquals(
                 200,
-                send(
-                                "POST",
-                                "/v1/transfers",
-                                Bodies.transfer("bank", "alice", "1.00", "own"),
-                                OWN,
-                                ALL)
+                send("POST", "/v1/transfers", Bodies.transfer("bank", "alice", "1.00", "own"), OWN, ALL)
                         .status());
         assertFalse(send("GET", "/v1/transfers", "", OTHER, ALL).body().contains("\"own\""));
         Got sums = send("GET", "/v1/audit/trial-balance", "", OTHER, ALL);
@@ -156,9 +141,8 @@ class AuthorizationMatrixTest {
             String body = "{\"currency\":\"USD\",\"kind\":\"external\"}";
             send("PUT", "/v1/accounts/" + id, body, OWN, ALL);
         }
-        String transfer =
-                "{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"1.00\","
-                        + "\"currency\":\"USD\",\"transaction_id\":\"t-1\"}";
+        String transfer = "{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"1.00\","
+                + "\"currency\":\"USD\",\"transaction_id\":\"t-1\"}";
         for (int sent = 0; sent < 2; sent++) {
             String told = send("POST", "/v1/transfers", transfer, OWN, WRITES).body();
             assertTrue(told.contains("\"from_balance\":\"-1.00\""), told);
@@ -168,24 +152,20 @@ class AuthorizationMatrixTest {
         assertTrue(told.contains("\"to_balance\":\"1.00\""), told);
     }
 
-    private Got call(
-            Endpoint<?> endpoint, Map<String, String> values, String tenant, Set<Scope> scopes)
+    private Got call(Endpoint<?> endpoint, Map<String, String> values, String tenant, Set<Scope> scopes)
             throws Exception {
         String path = endpoint.path();
         StringJoiner query = new StringJoiner("&");
         StringJoiner body = new StringJoiner(",", "{", "}");
         for (Field<?> field : endpoint.fields()) {
             String value = values.getOrDefault(field.name(), field.example());
-            boolean isSent =
-                    field.presence() == Field.Presence.REQUIRED || values.containsKey(field.name());
+            boolean isSent = field.presence() == Field.Presence.REQUIRED || values.containsKey(field.name());
             if (field.place() == Field.Place.PATH) {
                 path = path.replace("{" + field.name() + "}", value);
             } else if (isSent && field.place() == Field.Place.QUERY) {
                 query.add(field.name() + "=" + value);
             } else if (isSent) {
-                boolean isText =
-                        !JsonText.of(field.type().schema())
-                                .matches(".*\"(integer|boolean|object)\".*");
+                boolean isText = !JsonText.of(field.type().schema()).matches(".*\"(integer|boolean|object)\".*");
                 body.add("\"" + field.name() + "\":" + (isText ? "\"" + value + "\"" : value));
             }
         }
@@ -193,14 +173,12 @@ class AuthorizationMatrixTest {
         return send(endpoint.method().name(), path + "?" + query, sent, tenant, scopes);
     }
 
-    private Got send(String method, String path, String body, String tenant, Set<Scope> scopes)
-            throws Exception {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .header("Content-Type", "application/json")
-                        .header("Authorization", "Bearer " + keys.get(tenant + scopes).text())
-                        .build();
+    private Got send(String method, String path, String body, String tenant, Set<Scope> scopes) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .header("Content-Type", "application/json")
+                .header("Authorization", "Bearer " + keys.get(tenant + scopes).text())
+                .build();
         return Client.send(client, request);
     }
 
@@ -220,11 +198,10 @@ class AuthorizationMatrixTest {
 
     /** A response without the request's own values and without log positions. */
     private static String shape(Got response) {
-        String body =
-                response.body()
-                        .replaceAll("alice|bank|nobody|noone", "x")
-                        .replaceAll("\"(position|time)\":\"[^\"]*\"", "")
-                        .replaceAll("\\b[a-z]-[12]\\b", "t");
+        String body = response.body()
+                .replaceAll("alice|bank|nobody|noone", "x")
+                .replaceAll("\"(position|time)\":\"[^\"]*\"", "")
+                .replaceAll("\\b[a-z]-[12]\\b", "t");
         return response.status() + " " + body;
     }
 

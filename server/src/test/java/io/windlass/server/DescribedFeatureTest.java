@@ -37,29 +37,26 @@ class DescribedFeatureTest {
     private static final String HOTEL = "/v1/hotels/harbour";
     private static final String RESERVATIONS = HOTEL + "/reservations";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static Node node;
     private static Client http;
 
     @BeforeAll
     static void start() throws IOException {
-        Settings settings =
-                new Settings(
-                        Map.of(
-                                Setting.HTTP_PORT, "0",
-                                Setting.BINARY_PORT, "0",
-                                Setting.LOG_SEGMENT_BYTES, "16777216"));
+        Settings settings = new Settings(Map.of(
+                Setting.HTTP_PORT, "0",
+                Setting.BINARY_PORT, "0",
+                Setting.LOG_SEGMENT_BYTES, "16777216"));
         FileDisk disk = FileDisk.open(directory);
-        node =
-                new Node(
-                        NodeConfig.of(settings, new GroupCounts(disk)),
-                        disk,
-                        (sets, friends, payments) ->
-                                Stream.<Feature<?>>concat(
-                                                Features.with(sets, friends, payments).stream(),
-                                                Stream.of(new RoomsFeature()))
-                                        .toList(),
-                        cause -> {});
+        node = new Node(
+                NodeConfig.of(settings, new GroupCounts(disk)),
+                disk,
+                (sets, friends, payments) -> Stream.<Feature<?>>concat(
+                                Features.with(sets, friends, payments).stream(), Stream.of(new RoomsFeature()))
+                        .toList(),
+                cause -> {});
         http = new Client(URI.create("http://127.0.0.1:" + node.start().await()));
         http.put(HOTEL + "/rooms/double", "{\"count\":9,\"price\":120.50}").expect(200);
     }
@@ -89,12 +86,11 @@ class DescribedFeatureTest {
 
     @Test
     void aBatchReservesEach() {
-        String batch =
-                "{\"reservations\":["
-                        + reservation("b-1")
-                        + ","
-                        + reservation("b-2").replace("double", "single")
-                        + "]}";
+        String batch = "{\"reservations\":["
+                + reservation("b-1")
+                + ","
+                + reservation("b-2").replace("double", "single")
+                + "]}";
 
         http.post(RESERVATIONS + "/batch", batch)
                 .expect(200)
@@ -121,15 +117,12 @@ class DescribedFeatureTest {
         http.post(RESERVATIONS, reservation("w-1")).expect(201);
         CompletableFuture<String> answer = new CompletableFuture<>();
         URI stream = URI.create(http.base().toString().replace("http:", "ws:") + "/v1/stream");
-        WebSocket socket =
-                HttpClient.newHttpClient()
-                        .newWebSocketBuilder()
-                        .buildAsync(stream, new Listener(answer))
-                        .join();
+        WebSocket socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(stream, new Listener(answer))
+                .join();
 
-        String cancel =
-                "{\"op\":\"submit\",\"id\":\"1\",\"endpoint\":\"DELETE %s/w-1\"}"
-                        .formatted(RESERVATIONS);
+        String cancel = "{\"op\":\"submit\",\"id\":\"1\",\"endpoint\":\"DELETE %s/w-1\"}".formatted(RESERVATIONS);
         socket.sendText(cancel, true).join();
 
         assertTrue(answer.join().contains("\"status\":\"cancelled\""));
@@ -141,25 +134,26 @@ class DescribedFeatureTest {
         JsonNode document = http.get("/openapi.json").expect(200).json();
         JsonNode paths = document.at("/paths");
         JsonNode reserve = paths.path("/v1/hotels/{hotel_id}/reservations").path("post");
-        JsonNode schema =
-                document.at(
-                        reserve.at("/requestBody/content/application~1json/schema/$ref")
-                                .asText()
-                                .substring(1));
-        JsonNode cancel =
-                paths.path("/v1/hotels/{hotel_id}/reservations/{reservation_id}").path("delete");
+        JsonNode schema = document.at(reserve.at("/requestBody/content/application~1json/schema/$ref")
+                .asText()
+                .substring(1));
+        JsonNode cancel = paths.path("/v1/hotels/{hotel_id}/reservations/{reservation_id}")
+                .path("delete");
 
         assertEquals(30, schema.at("/properties/nights/maximum").asInt());
-        assertEquals("How many nights.", schema.at("/properties/nights/description").asText());
+        assertEquals(
+                "How many nights.", schema.at("/properties/nights/description").asText());
         assertEquals("date", schema.at("/properties/first_night/format").asText());
         assertEquals("name", schema.at("/properties/guest/required/0").asText());
         assertEquals(
                 "Ann Lee",
-                reserve.at("/requestBody/content/application~1json/example/guest/name").asText());
+                reserve.at("/requestBody/content/application~1json/example/guest/name")
+                        .asText());
         assertTrue(cancel.at("/requestBody").isMissingNode());
         assertEquals(
                 "held",
-                cancel.at("/responses/200/content/application~1json/example/status").asText());
+                cancel.at("/responses/200/content/application~1json/example/status")
+                        .asText());
     }
 
     private static Got delete(String id) {

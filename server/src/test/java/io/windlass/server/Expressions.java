@@ -8,10 +8,8 @@ import java.util.regex.Pattern;
 /** Finds the names of metrics in expressions of Prometheus. */
 final class Expressions {
     /** Labels, ranges, texts and variables of Grafana: none of them names a metric. */
-    private static final Pattern OTHER =
-            Pattern.compile(
-                    "\\{[^}]*}|\\[[^]]*]|\"[^\"]*\"|\\$\\w+"
-                            + "|\\b(by|without|on|ignoring|group_left|group_right) *\\([^)]*\\)");
+    private static final Pattern OTHER = Pattern.compile("\\{[^}]*}|\\[[^]]*]|\"[^\"]*\"|\\$\\w+"
+            + "|\\b(by|without|on|ignoring|group_left|group_right) *\\([^)]*\\)");
 
     private static final Pattern NAME = Pattern.compile("\\b[a-zA-Z_:][\\w:]*\\b(?! *\\()");
     private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "bool", "offset");

@@ -35,46 +35,45 @@ class FeatureContractTest {
             FEATURES.stream().filter(one -> !one.name().equals("hotel")).toList();
 
     /** Messages that only other features cause; the tests of those features meet them. */
-    private static final Set<String> ORDERED =
-            Set.of(
-                    "TransferOrdered",
-                    "AccountOrdered",
-                    "TransferSettled",
-                    "PostedAgain",
-                    "NoticeTaken",
-                    "Reconciled",
-                    "Resolved",
-                    "SessionNoted",
-                    "RefundNoted",
-                    "PaymentOrdered",
-                    "PaymentEnded",
-                    "PaymentWithdrawn",
-                    "PaymentReleased",
-                    "RefundAskedAgain",
-                    "PayoutEnded",
-                    "ChargeReported",
-                    "Corrected",
-                    "NightStarted",
-                    "PaymentRetried",
-                    "ReviewNoted",
-                    "ReviewDeferred",
-                    "PayoutNoted",
-                    "TransferRequested",
-                    "TransferResumed",
-                    "BooksOpened",
-                    "PayoutStopped",
-                    "ReportsNoted",
-                    "DisputeLookedUp",
-                    "ChargeLookedUp",
-                    "EntryCorrected",
-                    "RefundCompleted",
-                    "EntryFound",
-                    "OrderRefunded",
-                    "OrderDelivered",
-                    "PayoutBegun",
-                    "PayoutRequested",
-                    "CaptureRefused",
-                    "Confirmed payment");
+    private static final Set<String> ORDERED = Set.of(
+            "TransferOrdered",
+            "AccountOrdered",
+            "TransferSettled",
+            "PostedAgain",
+            "NoticeTaken",
+            "Reconciled",
+            "Resolved",
+            "SessionNoted",
+            "RefundNoted",
+            "PaymentOrdered",
+            "PaymentEnded",
+            "PaymentWithdrawn",
+            "PaymentReleased",
+            "RefundAskedAgain",
+            "PayoutEnded",
+            "ChargeReported",
+            "Corrected",
+            "NightStarted",
+            "PaymentRetried",
+            "ReviewNoted",
+            "ReviewDeferred",
+            "PayoutNoted",
+            "TransferRequested",
+            "TransferResumed",
+            "BooksOpened",
+            "PayoutStopped",
+            "ReportsNoted",
+            "DisputeLookedUp",
+            "ChargeLookedUp",
+            "EntryCorrected",
+            "RefundCompleted",
+            "EntryFound",
+            "OrderRefunded",
+            "OrderDelivered",
+            "PayoutBegun",
+            "PayoutRequested",
+            "CaptureRefused",
+            "Confirmed payment");
 
     /**
      * The node, a token or an upgrade causes these; {@code AccessIT} and the tests of their
@@ -91,75 +90,70 @@ class FeatureContractTest {
      * Captures have a run of their own below. Groups with hold legs need a channel to each
      * partition; {@code HoldGroupTest}, {@code CaptureAcrossTest} and the simulation have them.
      */
-    private static final Set<String> HELD =
-            Set.of(
-                    "HoldGroupBegun",
-                    "HoldGroupEnded",
-                    "PartTried",
-                    "PartHeard",
-                    "PartEnded",
-                    "HoldCaptured",
-                    "CaptureBegun",
-                    "CaptureEnded");
+    private static final Set<String> HELD = Set.of(
+            "HoldGroupBegun",
+            "HoldGroupEnded",
+            "PartTried",
+            "PartHeard",
+            "PartEnded",
+            "HoldCaptured",
+            "CaptureBegun",
+            "CaptureEnded");
 
     /** These need hundreds of batches in one partition; {@code StoredIndexTest} has them. */
     private static final Set<String> INDEXED = Set.of("IndexStored", "StoredTrimmed", "Compacted");
 
     /** Events of Kafka's transactions, which {@code TransactionsModelTest} meets and replays. */
     private static final Pattern TRANSACTIONAL =
-            Pattern.compile(
-                    "Transactions?(Initialized|Extended|Ended|Expired)|Markers.*"
-                            + "|ProducerEnlisted|OffsetsStaged|EnlistmentForgotten");
+            Pattern.compile("Transactions?(Initialized|Extended|Ended|Expired)|Markers.*"
+                    + "|ProducerEnlisted|OffsetsStaged|EnlistmentForgotten");
 
     /** These need an upgrade, several logs or a fresh receipt; the tests of the queue have them. */
-    private static final Set<String> OF_QUEUE =
-            Set.of(
-                    "TopicPut",
-                    "TopicsCopied",
-                    "CopiesConfirmed",
-                    "Extended",
-                    "KeysNoted",
-                    "ParcelsStaged",
-                    "ParcelReceived",
-                    "ParcelsConfirmed",
-                    "ParcelsOverdue");
+    private static final Set<String> OF_QUEUE = Set.of(
+            "TopicPut",
+            "TopicsCopied",
+            "CopiesConfirmed",
+            "Extended",
+            "KeysNoted",
+            "ParcelsStaged",
+            "ParcelReceived",
+            "ParcelsConfirmed",
+            "ParcelsOverdue");
 
     /**
      * Only a cluster that writes format 2 logs these; {@code RunParityProperties} and the
      * simulation have them.
      */
-    private static final Set<String> OF_FORMAT_2 =
-            Set.of(
-                    "BranchEnded",
-                    "BranchPaid",
-                    "CreditDecided",
-                    "GroupEnded",
-                    "GroupHeard",
-                    "SeasonClosed",
-                    "TransferEnded",
-                    "TransferReserved");
+    private static final Set<String> OF_FORMAT_2 = Set.of(
+            "BranchEnded",
+            "BranchPaid",
+            "CreditDecided",
+            "GroupEnded",
+            "GroupHeard",
+            "SeasonClosed",
+            "TransferEnded",
+            "TransferReserved");
 
     /** Events that random requests do not reach, each with a test that does. */
-    private static final Map<String, String> OF_TESTS =
-            Map.of(
-                    "MembersPurged",
-                    "RangeRemovalTest",
-                    "SharingExpired",
-                    "FriendshipModelTest",
-                    "Archived payment",
-                    "ArchivedPaymentsTest",
-                    "Restored payment",
-                    "ArchivedPaymentsTest",
-                    "GroupPushed",
-                    "MetricsIT",
-                    "NewerEntriesChanged",
-                    "EntriesTest",
-                    "RetentionSet",
-                    "SharedRetentionTest",
-                    "KeyExpirySet",
-                    "KeysTest",
-                    "KeyRemoved",
-                    "KeysTest");
+    private static final Map<String, String> OF_TESTS = Map.of(
+            "MembersPurged",
+            "RangeRemovalTest",
+            "SharingExpired",
+            "FriendshipModelTest",
+            "Archived payment",
+            "ArchivedPaymentsTest",
+            "Restored payment",
+            "ArchivedPaymentsTest",
+            "GroupPushed",
+            "MetricsIT",
+            "NewerEntriesChanged",
+            "EntriesTest",
+            "RetentionSet",
+            "SharedRetentionTest",
+            "KeyExpirySet",
+            "KeysTest",
+            "KeyRemoved",
+            "KeysTest");
 
     @BeforeAll
     static void currenciesAreLent() {
@@ -180,26 +174,22 @@ class FeatureContractTest {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
-        return forEach(
-                COVERED,
-                feature -> {
-                    Set<String> missing =
-                            FeatureContract.eventsNotMet(
-                                    feature,
-                                    RUNS,
-                                    STEPS,
-                                    name ->
-                                            ORDERED.contains(name)
-                                                    || OF_ACCESS.contains(name)
-                                                    || STRIPED.contains(name)
-                                                    || INDEXED.contains(name)
-                                                    || OF_QUEUE.contains(name)
-                                                    || TRANSACTIONAL.matcher(name).matches()
-                                                    || OF_FORMAT_2.contains(name)
-                                                    || OF_TESTS.containsKey(name)
-                                                    || HELD.contains(name));
-                    assertEquals(Set.of(), missing);
-                });
+        return forEach(COVERED, feature -> {
+            Set<String> missing = FeatureContract.eventsNotMet(
+                    feature,
+                    RUNS,
+                    STEPS,
+                    name -> ORDERED.contains(name)
+                            || OF_ACCESS.contains(name)
+                            || STRIPED.contains(name)
+                            || INDEXED.contains(name)
+                            || OF_QUEUE.contains(name)
+                            || TRANSACTIONAL.matcher(name).matches()
+                            || OF_FORMAT_2.contains(name)
+                            || OF_TESTS.containsKey(name)
+                            || HELD.contains(name));
+            assertEquals(Set.of(), missing);
+        });
     }
 
     /** Among all endpoints of the wallet, a capture seldom finds its hold. */
@@ -207,27 +197,20 @@ class FeatureContractTest {
     @Test
     void runsOfTheEndpointsOfHoldsMeetACapture() {
         String paths = "/v1/accounts/\\{account_id}|/v1/holds|/v1/holds/.*/capture";
-        assertTrue(
-                LongStream.rangeClosed(1, RUNS)
-                        .mapToObj(
-                                seed ->
-                                        FeatureContract.eventsMet(
-                                                new WalletFeature(), paths, seed, STEPS))
-                        .anyMatch(met -> met.contains("HoldCaptured")));
+        assertTrue(LongStream.rangeClosed(1, RUNS)
+                .mapToObj(seed -> FeatureContract.eventsMet(new WalletFeature(), paths, seed, STEPS))
+                .anyMatch(met -> met.contains("HoldCaptured")));
     }
 
     /** Documentation of what never happens is wrong. */
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
-        return forEach(
-                COVERED,
-                feature -> {
-                    Set<String> missing =
-                            FeatureContract.answersNotMet(
-                                    feature, RUNS, STEPS, FeatureContractTest::isMetElsewhere);
-                    assertEquals(Set.of(), missing);
-                });
+        return forEach(COVERED, feature -> {
+            Set<String> missing =
+                    FeatureContract.answersNotMet(feature, RUNS, STEPS, FeatureContractTest::isMetElsewhere);
+            assertEquals(Set.of(), missing);
+        });
     }
 
     /**
@@ -245,9 +228,7 @@ class FeatureContractTest {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> runsMeetTheUsualPackedCommandAndItsRepetition() {
-        return forEach(
-                feature ->
-                        assertEquals(Set.of(), FeatureContract.packedNotMet(feature, RUNS, STEPS)));
+        return forEach(feature -> assertEquals(Set.of(), FeatureContract.packedNotMet(feature, RUNS, STEPS)));
     }
 
     @Test
@@ -274,12 +255,7 @@ class FeatureContractTest {
         return forEach(FEATURES, check);
     }
 
-    private static Stream<DynamicTest> forEach(
-            List<Feature<?>> features, Consumer<Feature<?>> check) {
-        return features.stream()
-                .map(
-                        feature ->
-                                DynamicTest.dynamicTest(
-                                        feature.name(), () -> check.accept(feature)));
+    private static Stream<DynamicTest> forEach(List<Feature<?>> features, Consumer<Feature<?>> check) {
+        return features.stream().map(feature -> DynamicTest.dynamicTest(feature.name(), () -> check.accept(feature)));
     }
 }

@@ -42,9 +42,7 @@ public final class FusedNode implements AutoCloseable {
             arguments.addAll(List.of("--set", setting));
         }
         NodeConfig plan =
-                NodeConfig.of(
-                        new SettingsReader().arguments(arguments).settings(),
-                        new GroupCounts(disk));
+                NodeConfig.of(new SettingsReader().arguments(arguments).settings(), new GroupCounts(disk));
         node = new Node(impatient(plan), disk, (sets, friends, payments) -> features(), ends::add);
         port = node.start();
     }
@@ -58,11 +56,8 @@ public final class FusedNode implements AutoCloseable {
         }
         List<FusedNode> nodes = new ArrayList<>();
         for (String name : names) {
-            nodes.add(
-                    new FusedNode(
-                            directory.resolve(name),
-                            "node.id=" + name,
-                            "peers.nodes=" + String.join(",", places)));
+            nodes.add(new FusedNode(
+                    directory.resolve(name), "node.id=" + name, "peers.nodes=" + String.join(",", places)));
         }
         return nodes;
     }
@@ -88,14 +83,13 @@ public final class FusedNode implements AutoCloseable {
     /** The same with a shorter wait budget of commands. */
     private static NodeConfig impatient(NodeConfig plan) {
         Limits usual = plan.limits();
-        Limits limits =
-                new Limits(
-                        usual.inboxCommands(),
-                        usual.frameEvents(),
-                        usual.frameBytes(),
-                        usual.framesInFlight(),
-                        WAIT_NANOS,
-                        usual.state());
+        Limits limits = new Limits(
+                usual.inboxCommands(),
+                usual.frameEvents(),
+                usual.frameBytes(),
+                usual.framesInFlight(),
+                WAIT_NANOS,
+                usual.state());
         return new NodeConfig(
                 plan.peers(),
                 plan.http(),

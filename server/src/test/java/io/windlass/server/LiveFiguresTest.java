@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The console receives the values of the node's meters. */
 class LiveFiguresTest {
-    private final PrometheusMeterRegistry registry =
-            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
     @Test
     void onlyMoneyThatHasMovedIsATransfer() {
@@ -63,7 +62,8 @@ class LiveFiguresTest {
             feature.events().forEach(type -> meters.counted(type.number(), 1));
             expected.merge(feature.access().system(), (long) feature.events().size(), Long::sum);
         }
-        registry.counter("windlass_events", "partition", "1", "type", "OfNoSystem").increment();
+        registry.counter("windlass_events", "partition", "1", "type", "OfNoSystem")
+                .increment();
         JsonObject systems = told(1).getJsonObject("systems");
         expected.forEach((name, count) -> assertEquals(count, systems.getLong(name), name));
     }
@@ -72,10 +72,7 @@ class LiveFiguresTest {
     void thePositionIsThatOfTheReplicaWhoeverDecides() {
         ReplicaStatus[] now = {ReplicaStatus.atStart(1)};
         meters(1).watch(() -> now[0]);
-        now[0] =
-                now[0].reached(0, 1_000_000, 7)
-                        .following(Optional.of("2"))
-                        .reached(4, 1_000_023, 8);
+        now[0] = now[0].reached(0, 1_000_000, 7).following(Optional.of("2")).reached(4, 1_000_023, 8);
         JsonObject partition = partition(0, 1);
         assertEquals(1_000_023, partition.getLong("position"));
         assertEquals(0, partition.getLong("events"), "they are those of this run");
@@ -140,8 +137,7 @@ class LiveFiguresTest {
     }
 
     private JsonObject told(int partitions) {
-        return new JsonObject(
-                JsonWriter.write(new LiveFigures(registry, partitions, Features.all())));
+        return new JsonObject(JsonWriter.write(new LiveFigures(registry, partitions, Features.all())));
     }
 
     private JsonObject partition(int index, int partitions) {

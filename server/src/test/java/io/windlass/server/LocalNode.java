@@ -29,11 +29,7 @@ public final class LocalNode implements AutoCloseable {
     public LocalNode(Path data, List<String> settings) throws IOException {
         List<String> arguments = new ArrayList<>();
         Stream.concat(
-                        Stream.of(
-                                "data.dir=" + data,
-                                "http.port=0",
-                                "binary.port=0",
-                                "log.segment.bytes=1048576"),
+                        Stream.of("data.dir=" + data, "http.port=0", "binary.port=0", "log.segment.bytes=1048576"),
                         settings.stream())
                 .forEach(setting -> arguments.addAll(List.of("--set", setting)));
         FileDisk disk = FileDisk.open(data);

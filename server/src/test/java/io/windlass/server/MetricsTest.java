@@ -46,8 +46,7 @@ class MetricsTest {
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_:][a-z0-9_:]*)(\\{.*})? (NaN|[+-]Inf|-?[0-9.]+(E-?[0-9]+)?)");
 
-    private static final Pattern COMMENT =
-            Pattern.compile("# (HELP|TYPE) ([a-z_:][a-z0-9_:]*) (\\S.*)");
+    private static final Pattern COMMENT = Pattern.compile("# (HELP|TYPE) ([a-z_:][a-z0-9_:]*) (\\S.*)");
 
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 
@@ -56,7 +55,9 @@ class MetricsTest {
     /** Prometheus itself makes this one. */
     private static final String UP = "up";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static final List<Node> NODES = new ArrayList<>();
     private static String scraped;
 
@@ -66,14 +67,12 @@ class MetricsTest {
         List<Future<Integer>> ports = new ArrayList<>();
         for (String name : List.of("1", "2")) {
             FileDisk disk = FileDisk.open(directory.resolve(name));
-            Settings settings =
-                    new Settings(
-                            Map.of(
-                                    Setting.HTTP_PORT, "0",
-                                    Setting.BINARY_PORT, "0",
-                                    Setting.NODE_ID, name,
-                                    Setting.PEERS_NODES, peers,
-                                    Setting.LOG_SEGMENT_BYTES, "16777216"));
+            Settings settings = new Settings(Map.of(
+                    Setting.HTTP_PORT, "0",
+                    Setting.BINARY_PORT, "0",
+                    Setting.NODE_ID, name,
+                    Setting.PEERS_NODES, peers,
+                    Setting.LOG_SEGMENT_BYTES, "16777216"));
             NodeConfig plan = NodeConfig.of(settings, new GroupCounts(disk));
             Node node = new Node(plan, disk, Features::with, cause -> {});
             NODES.add(node);
@@ -83,10 +82,9 @@ class MetricsTest {
         Client client = new Client(URI.create("http://127.0.0.1:" + ports.get(0).result()));
         client.get("/v1/accounts/nobody").expect(404);
         System.gc();
-        scraped =
-                Await.until(
-                        () -> client.get("/metrics").expect(200).body(),
-                        text -> text.contains("jvm_gc_pause_seconds") && text.contains(READY));
+        scraped = Await.until(
+                () -> client.get("/metrics").expect(200).body(),
+                text -> text.contains("jvm_gc_pause_seconds") && text.contains(READY));
     }
 
     @AfterAll
@@ -113,8 +111,7 @@ class MetricsTest {
     @Test
     void theReferenceHasEveryMeterWithItsTypeLabelsAndHelp() throws IOException {
         Map<String, DeclaredMeters.Meter> declared = DeclaredMeters.all();
-        Pattern family =
-                Pattern.compile("# HELP (windlass_\\w+) (.*)\n# TYPE \\1 (\\w+)\n\\w+(.*)");
+        Pattern family = Pattern.compile("# HELP (windlass_\\w+) (.*)\n# TYPE \\1 (\\w+)\n\\w+(.*)");
         List<MatchResult> families = family.matcher(scraped).results().toList();
         assertTrue(families.size() > 50, scraped);
         for (MatchResult one : families) {
@@ -122,8 +119,7 @@ class MetricsTest {
             LABEL.matcher(one.group(4)).results().forEach(label -> labels.add(label.group(1)));
             labels.remove("le");
             boolean isMaximum = one.group(1).endsWith("_seconds_max");
-            String type =
-                    isMaximum ? "timer" : one.group(3).replaceAll("histogram|summary", "timer");
+            String type = isMaximum ? "timer" : one.group(3).replaceAll("histogram|summary", "timer");
             assertEquals(
                     new DeclaredMeters.Meter(type, labels, one.group(2)),
                     declared.get(one.group(1).replace("_seconds_max", "_seconds")),
@@ -172,13 +168,13 @@ class MetricsTest {
     private static List<String> expressions(String file) throws IOException {
         Path path = Project.root().resolve("conf").resolve(file);
         return new YAMLMapper()
-                .readTree(path.toFile()).findValues("expr").stream().map(JsonNode::asText).toList();
+                .readTree(path.toFile()).findValues("expr").stream()
+                        .map(JsonNode::asText)
+                        .toList();
     }
 
     /** The name that stands in the comments: a histogram has samples with names of their own. */
     private static String family(String sample, Set<String> described) {
-        return described.contains("TYPE " + sample)
-                ? sample
-                : sample.replaceFirst("_(bucket|count|sum)$", "");
+        return described.contains("TYPE " + sample) ? sample : sample.replaceFirst("_(bucket|count|sum)$", "");
     }
 }

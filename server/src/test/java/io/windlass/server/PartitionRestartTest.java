@@ -30,7 +30,8 @@ class PartitionRestartTest {
     private static final String MONEY = "1";
     private static final String LIVE = "1001";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void whatWasAcknowledgedIsThereWhenAPartitionHasStartedAgain() throws Exception {
@@ -182,14 +183,13 @@ class PartitionRestartTest {
     }
 
     private static String report(String user, int points) {
-        return "{\"user\":\"%s\",\"delta\":%d,\"event_id\":\"%s-%d\"}"
-                .formatted(user, points, user, points);
+        return "{\"user\":\"%s\",\"delta\":%d,\"event_id\":\"%s-%d\"}".formatted(user, points, user, points);
     }
 
     /** Watches the leaderboard until a message has a text. */
     private static CompletableFuture<Boolean> hears(Client http, String text) {
-        HttpRequest request =
-                HttpRequest.newBuilder(http.base().resolve(BOARDS + "/chess/live")).build();
+        HttpRequest request = HttpRequest.newBuilder(http.base().resolve(BOARDS + "/chess/live"))
+                .build();
         return HttpClient.newHttpClient()
                 .sendAsync(request, HttpResponse.BodyHandlers.ofLines())
                 .thenApplyAsync(stream -> stream.body().anyMatch(line -> line.contains(text)));

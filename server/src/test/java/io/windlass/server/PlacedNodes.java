@@ -63,19 +63,16 @@ public final class PlacedNodes implements AutoCloseable {
         Stream.of(
                         settings,
                         List.of("node.id=" + number, "peers.nodes=" + String.join(",", places)),
-                        List.of(
-                                "binary.port=" + binaryPort(number),
-                                "queue.port=" + kafkaPort(number)),
+                        List.of("binary.port=" + binaryPort(number), "queue.port=" + kafkaPort(number)),
                         List.of(further))
                 .flatMap(List::stream)
                 .forEach(setting -> all.put(setting.substring(0, setting.indexOf('=')), setting));
-        List<String> arguments =
-                all.values().stream().flatMap(setting -> Stream.of("--set", setting)).toList();
+        List<String> arguments = all.values().stream()
+                .flatMap(setting -> Stream.of("--set", setting))
+                .toList();
         FileDisk disk = FileDisk.open(data(number));
         NodeConfig config =
-                NodeConfig.of(
-                        new SettingsReader().arguments(arguments).settings(),
-                        new GroupCounts(disk));
+                NodeConfig.of(new SettingsReader().arguments(arguments).settings(), new GroupCounts(disk));
         Node node = new Node(config, disk, Features::with, ends::add);
         running.put(number, new Running(node, node.start()));
     }
@@ -125,7 +122,8 @@ public final class PlacedNodes implements AutoCloseable {
     /** Stops all; nothing that happened may have been a reason to end a process. */
     @Override
     public void close() {
-        Future.join(running.values().stream().map(one -> one.node().stop()).toList()).await();
+        Future.join(running.values().stream().map(one -> one.node().stop()).toList())
+                .await();
         ports.close();
         assertEquals(List.of(), ends, "a process would have ended");
     }

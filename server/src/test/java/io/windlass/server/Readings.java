@@ -28,18 +28,21 @@ import java.util.List;
 /** A feature in a group that no other one lives in: values of gauges. */
 record Readings(String group) implements Feature<Records<Readings.Gauge, Readings.Reading>> {
     private static final String PATH = "/v1/test/readings/{gauge}";
-    private static final RecordTable<Gauge, Reading> ROWS =
-            RecordTable.of("readings", Gauge.class, Reading.class);
+    private static final RecordTable<Gauge, Reading> ROWS = RecordTable.of("readings", Gauge.class, Reading.class);
 
     /** Names a gauge. */
     record Gauge(
             @Tenant int tenant,
-            @PartitionKey @Property(value = "The gauge.", example = "boiler") String gauge) {}
+
+            @PartitionKey @Property(value = "The gauge.", example = "boiler")
+            String gauge) {}
 
     /** A gauge with its value. */
     record Reading(
-            Gauge id, @Property(value = "What it shows.", example = "7", max = 1_000) int value)
-            implements RecordDocument {}
+            Gauge id,
+
+            @Property(value = "What it shows.", example = "7", max = 1_000)
+            int value) implements RecordDocument {}
 
     private sealed interface ReadingsCommand extends RecordCommand<Records<Gauge, Reading>> {}
 
@@ -48,8 +51,7 @@ record Readings(String group) implements Feature<Records<Readings.Gauge, Reading
     @Message(value = 0x7D01, format = 1)
     private record Take(Reading reading) implements ReadingsCommand {
         @Override
-        public Outcome<Records<Gauge, Reading>> decide(
-                Records<Gauge, Reading> state, Moment moment) {
+        public Outcome<Records<Gauge, Reading>> decide(Records<Gauge, Reading> state, Moment moment) {
             return Outcome.logged(new Taken(this));
         }
     }

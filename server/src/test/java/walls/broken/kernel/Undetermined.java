@@ -11,8 +11,7 @@ import java.util.function.LongSupplier;
 
 /** Kernel code whose replay would differ: one forbidden thing a line. */
 @SuppressWarnings("StringCaseLocaleUsage")
-public record Undetermined(
-        Thread thread, File file, URI address, Currency currency, AtomicLong counter) {
+public record Undetermined(Thread thread, File file, URI address, Currency currency, AtomicLong counter) {
 
     static LongSupplier clock() {
         return System::nanoTime;

@@ -79,14 +79,13 @@ public final class Bench implements Runnable {
             UsageMessageSpec usage = command.getCommandSpec().usageMessage();
             usage.description(String.join(" ", usage.description()).split("(?<=[^.]\\.) ", -1));
         }
-        line.setExecutionExceptionHandler(
-                (problem, command, parsed) -> {
-                    if (!(problem instanceof BenchException)) {
-                        throw problem;
-                    }
-                    System.err.println("scripts/bench: " + problem.getMessage());
-                    return 1;
-                });
+        line.setExecutionExceptionHandler((problem, command, parsed) -> {
+            if (!(problem instanceof BenchException)) {
+                throw problem;
+            }
+            System.err.println("scripts/bench: " + problem.getMessage());
+            return 1;
+        });
         return line.execute(arguments);
     }
 

@@ -31,27 +31,19 @@ final class CrossingCommand implements Callable<Integer> {
     private static final double MILLION = 1e6;
     private static final double NANOS_PER_MICRO = 1e3;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Option(names = "--accounts", paramLabel = "N", description = "${DEFAULT-VALUE}")
     private int accounts = 2_000;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "N",
-            description = "rounds that do not count (${DEFAULT-VALUE})")
+    @Option(names = "--warmup", paramLabel = "N", description = "rounds that do not count (${DEFAULT-VALUE})")
     private int warmup = 4;
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "rounds whose medians are printed (${DEFAULT-VALUE})")
+    @Option(names = "--rounds", paramLabel = "N", description = "rounds whose medians are printed (${DEFAULT-VALUE})")
     private int rounds = 5;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "of each load in a round (${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "N", description = "of each load in a round (${DEFAULT-VALUE})")
     private int seconds = 3;
 
     @Override
@@ -84,7 +76,9 @@ final class CrossingCommand implements Callable<Integer> {
                 .number("saga_against_local_by_cpu", median(local.costs) / median(saga.costs))
                 .number("tcc_against_local_by_cpu", median(local.costs) / median(tcc.costs))
                 .number("one_saga_against_local", median(oneSaga.micros) / median(oneLocal.micros))
-                .number("not_accepted", turns.stream().mapToLong(turn -> turn.others).sum());
+                .number(
+                        "not_accepted",
+                        turns.stream().mapToLong(turn -> turn.others).sum());
     }
 
     private static double median(double[] values) {
@@ -110,16 +104,14 @@ final class CrossingCommand implements Callable<Integer> {
         void take(Vertx vertx, Subject subject, Funded funded, int round) {
             int width = batch == 1 ? 1 : 2;
             int length = batch == 1 ? 1 : seconds;
-            try (BinaryLoad line =
-                    new BinaryLoad(vertx, funded.crossing(share), Ids.of("random"), batch)) {
+            try (BinaryLoad line = new BinaryLoad(vertx, funded.crossing(share), Ids.of("random"), batch)) {
                 if (name.equals("tcc")) {
                     line.useTcc();
                 }
                 line.connect(subject.binary(), width, width, funded.accounts().customers());
                 double before = subject.cpuSeconds().orElse(0.0);
                 double endedBefore = subject.meter(ENDED);
-                Tally tally =
-                        line.run(RequestRate.of("max", batch), TimeUnit.SECONDS.toNanos(length));
+                Tally tally = line.run(RequestRate.of("max", batch), TimeUnit.SECONDS.toNanos(length));
                 double cpu = subject.cpuSeconds().orElse(0.0) - before;
                 int at = Math.max(0, round);
                 rates[at] = (double) tally.accepted() / length;

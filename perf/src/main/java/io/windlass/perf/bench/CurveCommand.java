@@ -32,7 +32,8 @@ final class CurveCommand implements Callable<Integer> {
     private static final int CLIENTS_MAX = 4_096;
     private static final double NANOS_PER_MICRO = 1e3;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Option(
             names = "--connections",
@@ -101,8 +102,7 @@ final class CurveCommand implements Callable<Integer> {
     }
 
     /** The result for one client count. */
-    private record Point(
-            int clients, double perSecond, double p50Micros, double p99Micros, double perFrame) {
+    private record Point(int clients, double perSecond, double p50Micros, double p99Micros, double perFrame) {
 
         void addTo(Figures figures) {
             String prefix = "clients_" + clients + "_";
@@ -115,13 +115,7 @@ final class CurveCommand implements Callable<Integer> {
         @Override
         public String toString() {
             return String.format(
-                    Locale.ROOT,
-                    "%d:%.0f:%.0f:%.0f:%.2f",
-                    clients,
-                    perSecond,
-                    p50Micros,
-                    p99Micros,
-                    perFrame);
+                    Locale.ROOT, "%d:%.0f:%.0f:%.0f:%.2f", clients, perSecond, p50Micros, p99Micros, perFrame);
         }
     }
 }

@@ -41,14 +41,10 @@ final class ElectionsCommand implements Callable<Integer> {
     @Option(names = "--minutes", paramLabel = "N", description = "(${DEFAULT-VALUE})")
     private int minutes = 60;
 
-    @Option(
-            names = "--cpu",
-            paramLabel = "SHARE",
-            description = "how busy all processors are to be (${DEFAULT-VALUE})")
+    @Option(names = "--cpu", paramLabel = "SHARE", description = "how busy all processors are to be (${DEFAULT-VALUE})")
     private double busy = 0.8;
 
-    private final OperatingSystemMXBean machine =
-            (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    private final OperatingSystemMXBean machine = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
     /**
      * Counters summed over all nodes.
@@ -63,7 +59,9 @@ final class ElectionsCommand implements Callable<Integer> {
                             .mapToDouble(node -> node.meterMax("windlass_term"))
                             .max()
                             .orElse(0),
-                    nodes.stream().mapToDouble(node -> node.meter("windlass_stalls_total")).sum());
+                    nodes.stream()
+                            .mapToDouble(node -> node.meter("windlass_stalls_total"))
+                            .sum());
         }
     }
 
@@ -73,10 +71,9 @@ final class ElectionsCommand implements Callable<Integer> {
         try (Scratch scratch = Scratch.make();
                 LocalCluster cluster = new LocalCluster(scratch.path())) {
             cluster.run("start");
-            List<Subject> nodes =
-                    cluster.nodes().stream()
-                            .map(node -> Subject.at(cluster.address(node, "").getAuthority()))
-                            .toList();
+            List<Subject> nodes = cluster.nodes().stream()
+                    .map(node -> Subject.at(cluster.address(node, "").getAuthority()))
+                    .toList();
             measure(vertx, nodes, nodes.get(cluster.leader() - 1)).print(System.out);
             nodes.forEach(Subject::close);
         } finally {
@@ -88,7 +85,8 @@ final class ElectionsCommand implements Callable<Integer> {
     private Figures measure(Vertx vertx, List<Subject> nodes, Subject leader) {
         Funded funded = Funded.at(leader, vertx, ACCOUNTS, "uniform", "random");
         try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.random(), BATCH)) {
-            line.connect(leader.binary(), CONNECTIONS, CONNECTIONS, funded.accounts().customers());
+            line.connect(
+                    leader.binary(), CONNECTIONS, CONNECTIONS, funded.accounts().customers());
             return measure(line, nodes);
         }
     }

@@ -24,9 +24,11 @@ import picocli.CommandLine.Mixin;
 final class EmptyCommand implements Callable<Integer> {
     private static final int ACCOUNTS = 10_000;
 
-    @Mixin private LoadOptions load;
+    @Mixin
+    private LoadOptions load;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Override
     public Integer call() {
@@ -34,16 +36,10 @@ final class EmptyCommand implements Callable<Integer> {
     }
 
     private Figures measure(Vertx vertx, Subject subject) {
-        JsonTransfers transfers =
-                new JsonTransfers(new BenchAccounts("00000000", ACCOUNTS, 1), Skew.UNIFORM);
+        JsonTransfers transfers = new JsonTransfers(new BenchAccounts("00000000", ACCOUNTS, 1), Skew.UNIFORM);
         Script script = new SingleScript(number -> transfers.next(), Long.MAX_VALUE);
         try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
-            Stretch stretch =
-                    Stretch.run(
-                            (pace, nanos) -> line.run(script, pace, nanos),
-                            load,
-                            1,
-                            subject::cpuSeconds);
+            Stretch stretch = Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, 1, subject::cpuSeconds);
             Figures figures = new Figures();
             stretch.addTo(figures, "requests_per_s");
             stretch.addCostTo(figures);

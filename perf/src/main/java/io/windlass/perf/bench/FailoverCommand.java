@@ -80,7 +80,8 @@ final class FailoverCommand implements Callable<Integer> {
 
     /** The time until another node accepts a request after the kill. */
     private long withoutLeader(LocalCluster cluster, int leader) {
-        List<Integer> others = cluster.nodes().stream().filter(node -> node != leader).toList();
+        List<Integer> others =
+                cluster.nodes().stream().filter(node -> node != leader).toList();
         long begin = System.nanoTime();
         cluster.kill(leader);
         return pay(cluster, others) - begin;
@@ -88,11 +89,10 @@ final class FailoverCommand implements Callable<Integer> {
 
     private long pay(LocalCluster cluster, List<Integer> nodes) {
         transfers++;
-        String json =
-                "{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"0.01\","
-                        + "\"currency\":\"USD\",\"transaction_id\":\"f-"
-                        + transfers
-                        + "\"}";
+        String json = "{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"0.01\","
+                + "\"currency\":\"USD\",\"transaction_id\":\"f-"
+                + transfers
+                + "\"}";
         return asker.accepted("POST", addresses(cluster, nodes, "/v1/transfers"), json);
     }
 

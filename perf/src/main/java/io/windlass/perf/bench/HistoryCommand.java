@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
 final class HistoryCommand implements Callable<Integer> {
     private static final long STEP_NANOS = 200_000_000L;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Option(names = "--events", paramLabel = "N", description = "${DEFAULT-VALUE}")
     private long events = 10_000_000;
@@ -41,22 +42,13 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(names = "--accounts", paramLabel = "N", description = "${DEFAULT-VALUE}")
     private int accounts = 10_000;
 
-    @Option(
-            names = "--batch",
-            paramLabel = "N",
-            description = "transfers in a request (${DEFAULT-VALUE})")
+    @Option(names = "--batch", paramLabel = "N", description = "transfers in a request (${DEFAULT-VALUE})")
     private int batch = 1_000;
 
-    @Option(
-            names = "--reads",
-            paramLabel = "N",
-            description = "of each kind in a round (${DEFAULT-VALUE})")
+    @Option(names = "--reads", paramLabel = "N", description = "of each kind in a round (${DEFAULT-VALUE})")
     private int reads = 2_000;
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "after the first (${DEFAULT-VALUE})")
+    @Option(names = "--rounds", paramLabel = "N", description = "after the first (${DEFAULT-VALUE})")
     private int rounds = 3;
 
     private final SplittableRandom random = new SplittableRandom(1);
@@ -79,13 +71,10 @@ final class HistoryCommand implements Callable<Integer> {
         }
         long last = subject.sequence();
         long toMillis = System.currentTimeMillis();
-        Supplier<String> balance =
-                () -> account(funded) + "/balance?at_position=1:" + random.nextLong(first, last);
-        Supplier<String> page =
-                () ->
-                        account(funded)
-                                + "/statement?limit=100&from="
-                                + Instant.ofEpochMilli(random.nextLong(fromMillis, toMillis));
+        Supplier<String> balance = () -> account(funded) + "/balance?at_position=1:" + random.nextLong(first, last);
+        Supplier<String> page = () -> account(funded)
+                + "/statement?limit=100&from="
+                + Instant.ofEpochMilli(random.nextLong(fromMillis, toMillis));
         Figures figures = new Figures().number("events", last);
         try (Load load = Load.connect(vertx, subject.address(), 1, 1)) {
             for (int round = 0; round <= rounds; round++) {
@@ -107,8 +96,7 @@ final class HistoryCommand implements Callable<Integer> {
     }
 
     private String account(Funded funded) {
-        return "/v1/accounts/"
-                + funded.accounts().customer(random.nextBoolean() ? 0 : random.nextInt(accounts));
+        return "/v1/accounts/" + funded.accounts().customer(random.nextBoolean() ? 0 : random.nextInt(accounts));
     }
 
     private final class Reads implements Script {

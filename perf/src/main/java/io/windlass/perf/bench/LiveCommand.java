@@ -61,8 +61,7 @@ final class LiveCommand implements Callable<Integer> {
         try (Scratch scratch = Scratch.make();
                 OwnProcess node = start(scratch)) {
             URI address = URI.create("http://127.0.0.1:" + node.port());
-            asker.accepted(
-                    "POST", List.of(address.resolve("/v1/leaderboards")), "{\"id\":\"race\"}");
+            asker.accepted("POST", List.of(address.resolve("/v1/leaderboards")), "{\"id\":\"race\"}");
             sentNanos = new AtomicLongArray(rate * (warmUp + seconds) + 1);
             watch(vertx, node.port());
             report(address, 1, rate * warmUp);
@@ -91,9 +90,7 @@ final class LiveCommand implements Callable<Integer> {
     }
 
     private void watch(Vertx vertx, int port) {
-        WebSocketClient client =
-                vertx.createWebSocketClient(
-                        new WebSocketClientOptions().setMaxConnections(watchers));
+        WebSocketClient client = vertx.createWebSocketClient(new WebSocketClientOptions().setMaxConnections(watchers));
         for (int i = 0; i < watchers; i++) {
             Future<WebSocket> socket = client.connect(port, "127.0.0.1", BOARD + "/live");
             Waits.on(socket.onSuccess(open -> open.textMessageHandler(this::told)));

@@ -126,18 +126,13 @@ final class NearbyFriendsCommand implements Callable<Integer> {
     private void befriend(int port) {
         Vertx vertx = Generator.vertx();
         try {
-            HttpClient client =
-                    vertx.createHttpClient(
-                            new HttpClientOptions().setPipelining(true).setKeepAlive(true),
-                            new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+            HttpClient client = vertx.createHttpClient(
+                    new HttpClientOptions().setPipelining(true).setKeepAlive(true),
+                    new PoolOptions().setHttp1MaxSize(CONNECTIONS));
             for (int step = 1; step <= friends / 2; step++) {
                 List<Future<?>> all = new ArrayList<>();
                 for (int i = 0; i < users; i++) {
-                    String path =
-                            "/v1/users/"
-                                    + Walker.user(i)
-                                    + "/friends/"
-                                    + Walker.user((i + step) % users);
+                    String path = "/v1/users/" + Walker.user(i) + "/friends/" + Walker.user((i + step) % users);
                     all.add(put(client, port, path));
                 }
                 Waits.on(Future.all(all));
@@ -149,15 +144,11 @@ final class NearbyFriendsCommand implements Callable<Integer> {
 
     private static Future<?> put(HttpClient client, int port, String path) {
         return client.request(HttpMethod.PUT, port, "127.0.0.1", path)
-                .compose(
-                        request ->
-                                request.putHeader("Content-Type", "application/json")
-                                        .send(Buffer.buffer("{}")))
-                .compose(
-                        response ->
-                                response.statusCode() / 100 == 2
-                                        ? response.end()
-                                        : Future.failedFuture(path + ": " + response.statusCode()));
+                .compose(request ->
+                        request.putHeader("Content-Type", "application/json").send(Buffer.buffer("{}")))
+                .compose(response -> response.statusCode() / 100 == 2
+                        ? response.end()
+                        : Future.failedFuture(path + ": " + response.statusCode()));
     }
 
     private long heard() {
@@ -172,10 +163,9 @@ final class NearbyFriendsCommand implements Callable<Integer> {
         long heardBefore = heard();
         while (System.nanoTime() < end) {
             selector.select(key -> Walker.read(key, this::came), 1);
-            double allowed =
-                    rate > 0
-                            ? (System.nanoTime() - begin) / 1e9 * rate
-                            : (double) (heard() - heardBefore) / friends + users / 2.0;
+            double allowed = rate > 0
+                    ? (System.nanoTime() - begin) / 1e9 * rate
+                    : (double) (heard() - heardBefore) / friends + users / 2.0;
             while (moves - before < allowed) {
                 moveNext();
             }

@@ -27,8 +27,7 @@ import picocli.CommandLine.Option;
 /** {@code scripts/bench nights}. */
 @Command(
         name = "nights",
-        description =
-                "Loads two years of rates for hotels of 20 room types, then starts the node again.",
+        description = "Loads two years of rates for hotels of 20 room types, then starts the node again.",
         mixinStandardHelpOptions = true)
 final class NightsCommand implements Callable<Integer> {
     private static final int TYPES = 20;
@@ -38,8 +37,7 @@ final class NightsCommand implements Callable<Integer> {
     private static final int TYPES_AT_ONCE = 5;
 
     private static final String HOTEL = "{\"name\":\"Bench\",\"currency\":\"USD\"}";
-    private static final String TYPE =
-            "{\"name\":\"Room\",\"guests\":2,\"rate\":\"100\",\"rooms\":10}";
+    private static final String TYPE = "{\"name\":\"Room\",\"guests\":2,\"rate\":\"100\",\"rooms\":10}";
 
     @Option(names = "--hotels", paramLabel = "N", description = "hotels (${DEFAULT-VALUE})")
     private int hotels = 500;
@@ -74,8 +72,7 @@ final class NightsCommand implements Callable<Integer> {
     }
 
     private String offer(Subject subject) {
-        return subject.get(
-                path(hotels - 1) + "/availability?from=" + first + "&to=" + first.plusDays(3));
+        return subject.get(path(hotels - 1) + "/availability?from=" + first + "&to=" + first.plusDays(3));
     }
 
     private void load(Vertx vertx, Subject subject, Figures figures) {
@@ -84,19 +81,11 @@ final class NightsCommand implements Callable<Integer> {
         int parts = TYPES / TYPES_AT_ONCE;
         try (Load line = Load.connect(vertx, subject.address(), 1, 16)) {
             send(line, hotels, i -> Http.request("PUT", path(i), HOTEL));
-            send(
-                    line,
-                    hotels * TYPES,
-                    i -> Http.request("PUT", path(i / TYPES) + "/room-types/t" + i % TYPES, TYPE));
-            send(
-                    line,
-                    hotels * parts,
-                    i -> Http.request("POST", path(i / parts) + "/inventory", rates(i % parts)));
+            send(line, hotels * TYPES, i -> Http.request("PUT", path(i / TYPES) + "/room-types/t" + i % TYPES, TYPE));
+            send(line, hotels * parts, i -> Http.request("POST", path(i / parts) + "/inventory", rates(i % parts)));
         }
         figures.number("load_s", (System.nanoTime() - start) / 1e9)
-                .number(
-                        "bytes_per_night",
-                        (double) (subject.tableBytes() - before) / hotels / TYPES / DAYS);
+                .number("bytes_per_night", (double) (subject.tableBytes() - before) / hotels / TYPES / DAYS);
         subject.addMemoryTo(figures);
     }
 
@@ -106,40 +95,36 @@ final class NightsCommand implements Callable<Integer> {
 
     private String rates(int part) {
         return IntStream.range(part * TYPES_AT_ONCE, (part + 1) * TYPES_AT_ONCE)
-                .mapToObj(
-                        type ->
-                                new JsonObject()
-                                        .put("room_type", "t" + type)
-                                        .put("from", first.toString())
-                                        .put("to", first.plusDays(DAYS).toString())
-                                        .put("rate", "120")
-                                        .encode())
+                .mapToObj(type -> new JsonObject()
+                        .put("room_type", "t" + type)
+                        .put("from", first.toString())
+                        .put("to", first.plusDays(DAYS).toString())
+                        .put("rate", "120")
+                        .encode())
                 .collect(Collectors.joining(",", "{\"changes\":[", "]}"));
     }
 
     private static void send(Load line, int count, IntFunction<Buffer> requests) {
-        Script script =
-                new Script() {
-                    private int sent;
+        Script script = new Script() {
+            private int sent;
 
-                    @Override
-                    public boolean hasNext() {
-                        return sent < count;
-                    }
+            @Override
+            public boolean hasNext() {
+                return sent < count;
+            }
 
-                    @Override
-                    public Buffer next() {
-                        return requests.apply(sent++);
-                    }
+            @Override
+            public Buffer next() {
+                return requests.apply(sent++);
+            }
 
-                    @Override
-                    public void answered(int status, byte[] bytes, int from, int to, Tally tally) {
-                        tally.count(status);
-                    }
-                };
+            @Override
+            public void answered(int status, byte[] bytes, int from, int to, Tally tally) {
+                tally.count(status);
+            }
+        };
         if (line.all(script).accepted() != count) {
-            throw new BenchException(
-                    "the node has refused hotels or rates: it needs a larger heap");
+            throw new BenchException("the node has refused hotels or rates: it needs a larger heap");
         }
     }
 }

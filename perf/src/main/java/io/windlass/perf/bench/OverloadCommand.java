@@ -40,18 +40,13 @@ final class OverloadCommand implements Callable<Integer> {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "of each overload (${DEFAULT-VALUE})")
+    @Option(names = "--seconds", paramLabel = "N", description = "of each overload (${DEFAULT-VALUE})")
     private int seconds = 60;
 
-    @Option(
-            names = "--connections",
-            paramLabel = "N",
-            description = "from which the overload comes (${DEFAULT-VALUE})")
+    @Option(names = "--connections", paramLabel = "N", description = "from which the overload comes (${DEFAULT-VALUE})")
     private int connections = 2_000;
 
     @Option(
@@ -71,8 +66,7 @@ final class OverloadCommand implements Callable<Integer> {
     private Figures measure(Vertx vertx, Subject subject) {
         String run = Long.toHexString(new SplittableRandom().nextLong() | Long.MIN_VALUE);
         int partitions = subject.money().getInteger("partitions");
-        JsonTransfers transfers =
-                funded(vertx, subject, new BenchAccounts(run, ACCOUNTS, partitions));
+        JsonTransfers transfers = funded(vertx, subject, new BenchAccounts(run, ACCOUNTS, partitions));
         Script script = new SingleScript(number -> transfers.next(), Long.MAX_VALUE);
         Figures figures = new Figures();
         double peak = peak(vertx, subject, script);
@@ -82,8 +76,7 @@ final class OverloadCommand implements Callable<Integer> {
         try (Storm storm = Storm.connect(vertx, subject.address(), connections)) {
             storm(storm, transfers, "2x", 2 * peak, false).addTo(figures, "2x", peak, seconds);
             storm(storm, transfers, "5x", 5 * peak, false).addTo(figures, "5x", peak, seconds);
-            storm(storm, transfers, "5x_retries", 5 * peak, true)
-                    .addTo(figures, "5x_retries", peak, seconds);
+            storm(storm, transfers, "5x_retries", 5 * peak, true).addTo(figures, "5x_retries", peak, seconds);
         }
         long end = System.nanoTime();
         try (Load usual = Load.connect(vertx, subject.address(), USUAL_CONNECTIONS, 1)) {
@@ -114,19 +107,13 @@ final class OverloadCommand implements Callable<Integer> {
         return transfers;
     }
 
-    private StormTally storm(
-            Storm storm,
-            JsonTransfers transfers,
-            String name,
-            double perSecond,
-            boolean hasRetries) {
+    private StormTally storm(Storm storm, JsonTransfers transfers, String name, double perSecond, boolean hasRetries) {
         System.err.println(name + ": " + Math.round(perSecond) + " a second");
-        Storm.Plan plan =
-                new Storm.Plan(
-                        perSecond,
-                        TimeUnit.SECONDS.toNanos(seconds),
-                        TimeUnit.MILLISECONDS.toNanos(deadlineMillis),
-                        hasRetries);
+        Storm.Plan plan = new Storm.Plan(
+                perSecond,
+                TimeUnit.SECONDS.toNanos(seconds),
+                TimeUnit.MILLISECONDS.toNanos(deadlineMillis),
+                hasRetries);
         return storm.run(plan, transfers::next);
     }
 
@@ -148,8 +135,7 @@ final class OverloadCommand implements Callable<Integer> {
     }
 
     /** Measures the time from the end of the storm to the first window with normal latency. */
-    private static void recover(
-            Load usual, Script script, RequestRate half, double before, long end, Figures figures) {
+    private static void recover(Load usual, Script script, RequestRate half, double before, long end, Figures figures) {
         double worst = 0;
         double started = 0;
         double p99;

@@ -34,10 +34,7 @@ final class PausesCommand implements Callable<Integer> {
     private static final String SNAPSHOT = "made a snapshot";
     private static final String SEALED = "into a file";
 
-    @Option(
-            names = "--minutes",
-            paramLabel = "N",
-            description = "measured time, also 0.5 (${DEFAULT-VALUE})")
+    @Option(names = "--minutes", paramLabel = "N", description = "measured time, also 0.5 (${DEFAULT-VALUE})")
     private double minutes = 10;
 
     @Option(
@@ -46,10 +43,7 @@ final class PausesCommand implements Callable<Integer> {
             description = "transfers a second; 0: half of the peak, measured before")
     private double rate;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "N",
-            description = "seconds at the peak before it (${DEFAULT-VALUE})")
+    @Option(names = "--warmup", paramLabel = "N", description = "seconds at the peak before it (${DEFAULT-VALUE})")
     private int warmup = 20;
 
     @Option(names = "--connections", paramLabel = "N", description = "${DEFAULT-VALUE}")
@@ -95,12 +89,8 @@ final class PausesCommand implements Callable<Integer> {
         Figures figures = new Figures();
         try (LagReader reader = new LagReader(subject)) {
             Tally tally = line.run(pace, nanos);
-            Pauses pauses =
-                    Pauses.between(
-                            SafepointLog.read(subject.directory()),
-                            reader.lags(),
-                            begin,
-                            System.currentTimeMillis());
+            Pauses pauses = Pauses.between(
+                    SafepointLog.read(subject.directory()), reader.lags(), begin, System.currentTimeMillis());
             pauses.addTo(figures);
             figures.number("snapshots", orSay(subject.logged(SNAPSHOT) - snapshots, "snapshot"))
                     .number("sealed_files", orSay(subject.logged(SEALED) - files, "file of ids"))

@@ -30,8 +30,7 @@ import picocli.CommandLine.Option;
 /** {@code scripts/bench payments}. */
 @Command(
         name = "payments",
-        description =
-                "Payments with the sandbox: opened, paid, confirmed and booked in the ledger.",
+        description = "Payments with the sandbox: opened, paid, confirmed and booked in the ledger.",
         mixinStandardHelpOptions = true)
 final class PaymentsCommand implements Callable<Integer> {
     private static final String BALANCE = "/v1/accounts/payments:pending:bench/balance";
@@ -42,8 +41,11 @@ final class PaymentsCommand implements Callable<Integer> {
     /** The ledger catches up after this many, so that unfinished payments do not pile up. */
     private static final int PAYMENTS_AT_ONCE = 2_000;
 
-    @Mixin private LoadOptions load;
-    @Mixin private TargetOption target;
+    @Mixin
+    private LoadOptions load;
+
+    @Mixin
+    private TargetOption target;
 
     @Option(
             names = "--memory-after",
@@ -62,12 +64,11 @@ final class PaymentsCommand implements Callable<Integer> {
             long start = System.nanoTime();
             long first = tableBytesAfter(line, subject, memoryAfter / 10);
             long last = tableBytesAfter(line, subject, memoryAfter - memoryAfter / 10);
-            Figures figures =
-                    new Figures()
-                            .number("payments", booked(subject))
-                            .number("seconds", (System.nanoTime() - start) / 1e9)
-                            .number("table_bytes_after_a_tenth", first)
-                            .number("ratio", (double) last / first);
+            Figures figures = new Figures()
+                    .number("payments", booked(subject))
+                    .number("seconds", (System.nanoTime() - start) / 1e9)
+                    .number("table_bytes_after_a_tenth", first)
+                    .number("ratio", (double) last / first);
             subject.cpuSeconds().ifPresent(cpu -> figures.number("server_cpu_s", cpu));
             subject.addMemoryTo(figures);
             return figures;
@@ -113,7 +114,8 @@ final class PaymentsCommand implements Callable<Integer> {
             do {
                 round(line, subject, load.warmup);
             } while (booked(subject) - before < load.seen);
-            return round(line, subject, load.seconds).text("jdk", Runtime.version().toString());
+            return round(line, subject, load.seconds)
+                    .text("jdk", Runtime.version().toString());
         }
     }
 
@@ -123,40 +125,31 @@ final class PaymentsCommand implements Callable<Integer> {
         Optional<Double> cpuBefore = subject.cpuSeconds();
         long start = System.nanoTime();
         Tally tally =
-                line.run(
-                        new Buyers(Long.MAX_VALUE),
-                        RequestRate.of(load.rate, 1),
-                        TimeUnit.SECONDS.toNanos(seconds));
+                line.run(new Buyers(Long.MAX_VALUE), RequestRate.of(load.rate, 1), TimeUnit.SECONDS.toNanos(seconds));
         awaitBooked(subject, before + tally.accepted());
         double elapsed = (System.nanoTime() - start) / 1e9;
-        Figures figures =
-                new Figures()
-                        .number("payments_per_s", tally.accepted() / elapsed)
-                        .number("accepted", tally.accepted())
-                        .number("rejected", tally.rejected())
-                        .number("errors", tally.errors())
-                        .number("seconds", elapsed);
+        Figures figures = new Figures()
+                .number("payments_per_s", tally.accepted() / elapsed)
+                .number("accepted", tally.accepted())
+                .number("rejected", tally.rejected())
+                .number("errors", tally.errors())
+                .number("seconds", elapsed);
         cpuBefore
                 .flatMap(first -> subject.cpuSeconds().map(last -> last - first))
-                .ifPresent(
-                        cpu ->
-                                figures.number(
-                                        "server_cpu_s_per_thousand",
-                                        cpu * 1_000 / Math.max(1, tally.accepted())));
+                .ifPresent(cpu ->
+                        figures.number("server_cpu_s_per_thousand", cpu * 1_000 / Math.max(1, tally.accepted())));
         return figures.latencies(tally.latencies());
     }
 
     /** The number of payments in the ledger: each is one dollar. */
     private static long booked(Subject subject) {
-        return new BigDecimal(new JsonObject(subject.get(BALANCE)).getString("posted"))
-                .longValueExact();
+        return new BigDecimal(new JsonObject(subject.get(BALANCE)).getString("posted")).longValueExact();
     }
 
     /** Opens payments and pays each as soon as it is open. Only the second request counts. */
     private static final class Buyers implements Script {
         private static final int CREATED = 201;
-        private static final String PAYMENT =
-                """
+        private static final String PAYMENT = """
                 {"payment_id":"ID","buyer":"u1","return_url":"https://shop.example/thanks",
                 "orders":[{"order_id":"ID","seller_id":"bench","amount":"1","currency":"USD"}]}""";
 
@@ -177,11 +170,9 @@ final class PaymentsCommand implements Callable<Integer> {
         @Override
         public Buffer next() {
             if (unpaid.isEmpty()) {
-                return Http.request(
-                        "POST", "/v1/payments", PAYMENT.replace("ID", prefix + opened++));
+                return Http.request("POST", "/v1/payments", PAYMENT.replace("ID", prefix + opened++));
             }
-            return Http.request(
-                    "POST", "/sandbox/payments/" + unpaid.remove() + "/pay", "{\"card\":\"pays\"}");
+            return Http.request("POST", "/sandbox/payments/" + unpaid.remove() + "/pay", "{\"card\":\"pays\"}");
         }
 
         @Override

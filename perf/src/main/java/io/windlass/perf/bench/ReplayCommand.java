@@ -38,9 +38,7 @@ import picocli.CommandLine.Option;
 final class ReplayCommand implements Callable<Integer> {
     private static final Pattern REPLAYED =
             Pattern.compile("partition 1 replayed (\\d+) frames with (\\d+) events in ([0-9.]+) s");
-    private static final String[] NO_SNAPSHOT = {
-        "snapshot.events=1000000000000", "snapshot.bytes=1000000000000"
-    };
+    private static final String[] NO_SNAPSHOT = {"snapshot.events=1000000000000", "snapshot.bytes=1000000000000"};
     private static final String[] SNAPSHOT = {"snapshot.events=1", NO_SNAPSHOT[1]};
     private static final String SNAPSHOT_MADE = "made a snapshot";
     private static final long LOOK_NANOS = 50_000_000;
@@ -49,21 +47,13 @@ final class ReplayCommand implements Callable<Integer> {
     private static final int BATCH = 1_000;
     private static final double MILLIS = 1e6;
 
-    @Option(
-            names = "--transfers",
-            paramLabel = "N",
-            description = "transfers in the log (${DEFAULT-VALUE})")
+    @Option(names = "--transfers", paramLabel = "N", description = "transfers in the log (${DEFAULT-VALUE})")
     private long transfers = 5_000_000;
 
-    @Option(
-            names = "--accounts",
-            paramLabel = "N",
-            description = "accounts they are between (${DEFAULT-VALUE})")
+    @Option(names = "--accounts", paramLabel = "N", description = "accounts they are between (${DEFAULT-VALUE})")
     private int accounts = 10_000;
 
-    @Option(
-            names = "--snapshot",
-            description = "start from a snapshot of it all instead of reading the events")
+    @Option(names = "--snapshot", description = "start from a snapshot of it all instead of reading the events")
     private boolean snapshot;
 
     @Option(

@@ -30,9 +30,11 @@ final class RoomsCommand implements Callable<Integer> {
             "\"room_type\":\"double\",\"check_in\":\"2030-01-01\",\"check_out\":\"2030-01-02\","
                     + "\"hold_seconds\":3600,\"guest\":{\"name\":\"Ann Lee\"}}";
 
-    @Mixin private LoadOptions load;
+    @Mixin
+    private LoadOptions load;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Option(
             names = "--clients",
@@ -40,10 +42,7 @@ final class RoomsCommand implements Callable<Integer> {
             description = "want a room once each, all at the same time; 0 measures a rate")
     private int clients;
 
-    @Option(
-            names = "--rooms",
-            paramLabel = "N",
-            description = "rooms that such clients can get (${DEFAULT-VALUE})")
+    @Option(names = "--rooms", paramLabel = "N", description = "rooms that such clients can get (${DEFAULT-VALUE})")
     private int rooms = 110;
 
     @Override
@@ -55,13 +54,11 @@ final class RoomsCommand implements Callable<Integer> {
         String hotel = "hot-" + System.currentTimeMillis();
         open(subject, hotel, MANY);
         try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
-            Stretch stretch =
-                    Stretch.run(
-                            (pace, nanos) ->
-                                    line.run(new Drafts(hotel, Long.MAX_VALUE), pace, nanos),
-                            load,
-                            1,
-                            subject::cpuSeconds);
+            Stretch stretch = Stretch.run(
+                    (pace, nanos) -> line.run(new Drafts(hotel, Long.MAX_VALUE), pace, nanos),
+                    load,
+                    1,
+                    subject::cpuSeconds);
             Figures figures = new Figures();
             stretch.addTo(figures, "reservations_per_s");
             stretch.addCostTo(figures);
@@ -108,11 +105,7 @@ final class RoomsCommand implements Callable<Integer> {
         private long left;
 
         Drafts(String hotel, long count) {
-            this.request =
-                    Http.request(
-                            "POST",
-                            "/v1/reservations/draft",
-                            "{\"hotel_id\":\"" + hotel + "\"," + NIGHT);
+            this.request = Http.request("POST", "/v1/reservations/draft", "{\"hotel_id\":\"" + hotel + "\"," + NIGHT);
             this.left = count;
         }
 

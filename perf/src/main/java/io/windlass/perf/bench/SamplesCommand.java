@@ -35,12 +35,10 @@ final class SamplesCommand implements Callable<Integer> {
     private static final int QUERIES = 30;
     private static final long VISIBLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
-    @Option(
-            names = "--agents",
-            paramLabel = "N",
-            description = "senders of 1,000 series each (${DEFAULT-VALUE})")
+    @Option(names = "--agents", paramLabel = "N", description = "senders of 1,000 series each (${DEFAULT-VALUE})")
     private int agents = 100;
 
     @Option(
@@ -64,16 +62,14 @@ final class SamplesCommand implements Callable<Integer> {
         String queried = "q" + endMillis + "_total";
         // Write the past hour first: Prometheus refuses samples far behind its newest one.
         write(api, requests(List.of(new SampleWrites(queried, 0, BATCH)), ROUNDS_IN_AN_HOUR, 0));
-        List<SampleWrites> senders =
-                IntStream.range(0, agents)
-                        .mapToObj(agent -> new SampleWrites(written, agent * BATCH, BATCH))
-                        .toList();
+        List<SampleWrites> senders = IntStream.range(0, agents)
+                .mapToObj(agent -> new SampleWrites(written, agent * BATCH, BATCH))
+                .toList();
         write(api, requests(senders, WARM_UP_ROUNDS, rounds));
         List<List<byte[]>> measured = requests(senders, rounds, 0);
         long start = System.nanoTime();
         write(api, measured);
-        figures.number(
-                "samples_per_s", 1e9 * agents * BATCH * rounds / (System.nanoTime() - start));
+        figures.number("samples_per_s", 1e9 * agents * BATCH * rounds / (System.nanoTime() - start));
         awaitStored(api, written, (long) agents * BATCH * (WARM_UP_ROUNDS + rounds));
         awaitStored(api, queried, (long) BATCH * ROUNDS_IN_AN_HOUR);
         return figures.number("query_p50_ms", queryMillis(api, queried));
@@ -95,27 +91,19 @@ final class SamplesCommand implements Callable<Integer> {
     private static void write(String api, List<List<byte[]>> connections) {
         List<CompletableFuture<Void>> sending = new ArrayList<>();
         for (List<byte[]> bodies : connections) {
-            sending.add(
-                    CompletableFuture.runAsync(
-                            () -> bodies.forEach(body -> fetch(api + "write", body)),
-                            task -> new Thread(task).start()));
+            sending.add(CompletableFuture.runAsync(
+                    () -> bodies.forEach(body -> fetch(api + "write", body)), task -> new Thread(task).start()));
         }
         sending.forEach(CompletableFuture::join);
     }
 
     /** Fails unless the server has every sample. Some servers show them after a delay. */
     private void awaitStored(String api, String metric, long samples) {
-        String url =
-                api
-                        + "query?query=sum(count_over_time("
-                        + metric
-                        + "%5B2h%5D))&time="
-                        + endMillis / 1_000;
+        String url = api + "query?query=sum(count_over_time(" + metric + "%5B2h%5D))&time=" + endMillis / 1_000;
         long start = System.nanoTime();
         while (!fetch(url, new byte[0]).contains("\"" + samples + "\"")) {
             if (System.nanoTime() - start > VISIBLE_NANOS) {
-                throw new BenchException(
-                        "the server does not have " + samples + " samples of " + metric);
+                throw new BenchException("the server does not have " + samples + " samples of " + metric);
             }
         }
     }
@@ -123,14 +111,13 @@ final class SamplesCommand implements Callable<Integer> {
     /** The median time of the query, after as many runs for the warm-up. */
     private double queryMillis(String api, String metric) {
         long end = endMillis / 1_000;
-        String url =
-                api
-                        + "query_range?query=sum+by+(host)+(rate("
-                        + metric
-                        + "%5B1m%5D))&step=15&start="
-                        + (end - 3_600)
-                        + "&end="
-                        + end;
+        String url = api
+                + "query_range?query=sum+by+(host)+(rate("
+                + metric
+                + "%5B1m%5D))&step=15&start="
+                + (end - 3_600)
+                + "&end="
+                + end;
         long[] nanos = new long[2 * QUERIES];
         for (int i = 0; i < nanos.length; i++) {
             long start = System.nanoTime();

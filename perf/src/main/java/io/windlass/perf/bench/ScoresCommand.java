@@ -23,9 +23,11 @@ import picocli.CommandLine.Option;
 final class ScoresCommand implements Callable<Integer> {
     private static final String BOARD = "race";
 
-    @Mixin private LoadOptions load;
+    @Mixin
+    private LoadOptions load;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
     @Option(names = "--batch", paramLabel = "N", description = "in a frame (${DEFAULT-VALUE})")
     private int batch = 8_192;

@@ -55,10 +55,7 @@ final class SearchCommand implements Callable<Integer> {
             description = "for each radius and index in a round (${DEFAULT-VALUE})")
     private int searches = 10_000;
 
-    @Option(
-            names = "--rounds",
-            paramLabel = "N",
-            description = "after one to warm up (${DEFAULT-VALUE})")
+    @Option(names = "--rounds", paramLabel = "N", description = "after one to warm up (${DEFAULT-VALUE})")
     private int rounds = 1;
 
     private final Random random = new Random(11);
@@ -99,14 +96,13 @@ final class SearchCommand implements Callable<Integer> {
         for (int from = 0; from < points; from += BATCH) {
             StringJoiner body = new StringJoiner(",", "{\"businesses\":[", "]}");
             for (int i = from; i < Math.min(points, from + BATCH); i++) {
-                body.add(
-                        String.format(
-                                Locale.ROOT,
-                                "{\"business_id\":\"%d\",\"name\":\"Shop\",\"category\":\"shop\","
-                                        + "\"latitude\":%.7f,\"longitude\":%.7f}",
-                                i,
-                                places[i].latitude(),
-                                places[i].longitude()));
+                body.add(String.format(
+                        Locale.ROOT,
+                        "{\"business_id\":\"%d\",\"name\":\"Shop\",\"category\":\"shop\","
+                                + "\"latitude\":%.7f,\"longitude\":%.7f}",
+                        i,
+                        places[i].latitude(),
+                        places[i].longitude()));
             }
             asker.accepted("POST", batch, body.toString());
         }
@@ -152,8 +148,7 @@ final class SearchCommand implements Callable<Integer> {
     private void compare(Subject node, String index, OwnRedis redis) {
         Coordinates centre = anywhere();
         int radius = 1 + random.nextInt(2_000);
-        JsonArray own =
-                new JsonObject(search(node, index, centre, radius)).getJsonArray("businesses");
+        JsonArray own = new JsonObject(search(node, index, centre, radius)).getJsonArray("businesses");
         List<Double> theirs = ask(redis, centre, radius);
         for (int i = 0; i < Math.max(own.size(), theirs.size()); i++) {
             // A point on the edge may be in one circle and not in the other.
@@ -161,50 +156,41 @@ final class SearchCommand implements Callable<Integer> {
             double other = i < theirs.size() ? theirs.get(i) : radius;
             if (Math.abs(metres - other) > ROUNDING_METRES) {
                 throw new BenchException(
-                        "around "
-                                + centre
-                                + " point "
-                                + i
-                                + " is at "
-                                + metres
-                                + " m, in Redis at "
-                                + other);
+                        "around " + centre + " point " + i + " is at " + metres + " m, in Redis at " + other);
             }
         }
     }
 
     /** The distances of the nearest points. */
     private static List<Double> ask(OwnRedis redis, Coordinates centre, int radius) {
-        List<String> search =
-                List.of(
-                        "GEOSEARCH",
-                        "g",
-                        "FROMLONLAT",
-                        degrees(centre.longitude()),
-                        degrees(centre.latitude()),
-                        "BYRADIUS",
-                        Integer.toString(radius),
-                        "m",
-                        "ASC",
-                        "COUNT",
-                        Integer.toString(NEAREST),
-                        "WITHDIST");
+        List<String> search = List.of(
+                "GEOSEARCH",
+                "g",
+                "FROMLONLAT",
+                degrees(centre.longitude()),
+                degrees(centre.latitude()),
+                "BYRADIUS",
+                Integer.toString(radius),
+                "m",
+                "ASC",
+                "COUNT",
+                Integer.toString(NEAREST),
+                "WITHDIST");
         return ((List<?>) redis.ask(List.of(search)).get(0))
-                .stream().map(one -> Double.valueOf((String) ((List<?>) one).get(1))).toList();
+                .stream()
+                        .map(one -> Double.valueOf((String) ((List<?>) one).get(1)))
+                        .toList();
     }
 
     private static String search(Subject node, String index, Coordinates centre, int radius) {
-        String answer =
-                node.get(
-                        String.format(
-                                Locale.ROOT,
-                                "/v1/search/nearby?latitude=%.7f&longitude=%.7f&radius=%d"
-                                        + "&limit=%d&index=%s",
-                                centre.latitude(),
-                                centre.longitude(),
-                                radius,
-                                NEAREST,
-                                index));
+        String answer = node.get(String.format(
+                Locale.ROOT,
+                "/v1/search/nearby?latitude=%.7f&longitude=%.7f&radius=%d" + "&limit=%d&index=%s",
+                centre.latitude(),
+                centre.longitude(),
+                radius,
+                NEAREST,
+                index));
         if (!answer.startsWith("{\"total\":")) {
             throw new BenchException("the node answers " + answer);
         }

@@ -34,8 +34,7 @@ final class SocketsCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         int total = WARM_UP_SOCKETS + sockets;
         try (Scratch scratch = Scratch.make();
-                OwnProcess node =
-                        OwnProcess.node(scratch.path(), List.of(), Walker.settings(total));
+                OwnProcess node = OwnProcess.node(scratch.path(), List.of(), Walker.settings(total));
                 Subject meters = Subject.at("127.0.0.1:" + node.port());
                 Selector selector = Selector.open()) {
             connect(node, selector, 0, WARM_UP_SOCKETS);
@@ -59,22 +58,16 @@ final class SocketsCommand implements Callable<Integer> {
                 selector.selectNow(key -> Walker.read(key, time -> {}));
             } catch (IOException | BenchException e) {
                 throw new BenchException(
-                        "cannot open socket "
-                                + user
-                                + " (is ulimit -Hn too low?): "
-                                + e.getMessage(),
-                        e);
+                        "cannot open socket " + user + " (is ulimit -Hn too low?): " + e.getMessage(), e);
             }
         }
     }
 
-    private static double liveBytes(OwnProcess node, Subject meters)
-            throws IOException, InterruptedException {
+    private static double liveBytes(OwnProcess node, Subject meters) throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process collection =
-                new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run")
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process collection = new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         if (collection.waitFor() != 0) {
             throw new BenchException("jcmd could not run a collection in the node");
         }

@@ -41,22 +41,20 @@ final class TransfersCommand implements Callable<Integer> {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    @Mixin private LoadOptions load;
+    @Mixin
+    private LoadOptions load;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
-    @Option(
-            names = "--protocol",
-            paramLabel = "http|json-batch|binary",
-            description = "${DEFAULT-VALUE}")
+    @Option(names = "--protocol", paramLabel = "http|json-batch|binary", description = "${DEFAULT-VALUE}")
     private String protocol = "http";
 
     @Option(
             names = "--batch",
             paramLabel = "N",
-            description =
-                    "transfers in a request of json-batch or binary (${DEFAULT-VALUE}); binary"
-                            + " with 1: single ones, which the client gathers")
+            description = "transfers in a request of json-batch or binary (${DEFAULT-VALUE}); binary"
+                    + " with 1: single ones, which the client gathers")
     private int batch = 1_000;
 
     @Option(names = "--accounts", paramLabel = "N", description = "${DEFAULT-VALUE}")
@@ -68,10 +66,7 @@ final class TransfersCommand implements Callable<Integer> {
             description = "one: one account is a side of every transfer (${DEFAULT-VALUE})")
     private String skew = "uniform";
 
-    @Option(
-            names = "--ids",
-            paramLabel = "random|time",
-            description = "UUIDs of version 4 or 7 (${DEFAULT-VALUE})")
+    @Option(names = "--ids", paramLabel = "random|time", description = "UUIDs of version 4 or 7 (${DEFAULT-VALUE})")
     private String ids = "random";
 
     @Option(
@@ -80,16 +75,10 @@ final class TransfersCommand implements Callable<Integer> {
             description = "the share of transfers between two partitions (${DEFAULT-VALUE})")
     private double cross;
 
-    @Option(
-            names = "--strategy",
-            paramLabel = "saga|tcc",
-            description = "how those are done (${DEFAULT-VALUE})")
+    @Option(names = "--strategy", paramLabel = "saga|tcc", description = "how those are done (${DEFAULT-VALUE})")
     private String strategy = Crossing.SAGA;
 
-    @Option(
-            names = "--partitions",
-            paramLabel = "N",
-            description = "of its own node (1, with --cross 4)")
+    @Option(names = "--partitions", paramLabel = "N", description = "of its own node (1, with --cross 4)")
     private Optional<Integer> partitions = Optional.empty();
 
     @Override
@@ -109,14 +98,10 @@ final class TransfersCommand implements Callable<Integer> {
     private Figures measure(Vertx vertx, Subject subject) {
         JsonObject money = subject.money();
         long begin = System.nanoTime();
-        Funded funded =
-                Funded.at(subject, vertx, accounts, skew, ids, new Crossing(cross, strategy));
+        Funded funded = Funded.at(subject, vertx, accounts, skew, ids, new Crossing(cross, strategy));
         double setUpSeconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
         Meters before = Meters.of(subject);
-        Stretch stretch =
-                isBinary()
-                        ? binary(vertx, subject, funded)
-                        : http(vertx, subject, funded.transfers());
+        Stretch stretch = isBinary() ? binary(vertx, subject, funded) : http(vertx, subject, funded.transfers());
         Meters logged = Meters.of(subject).since(before);
         Histogram syncs = SyncProbe.measure(subject.directory());
         Figures figures = new Figures();
@@ -145,11 +130,7 @@ final class TransfersCommand implements Callable<Integer> {
     private Stretch http(Vertx vertx, Subject subject, JsonTransfers transfers) {
         Script script = script(transfers);
         try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
-            return Stretch.run(
-                    (pace, nanos) -> line.run(script, pace, nanos),
-                    load,
-                    perRequest(),
-                    subject::cpuSeconds);
+            return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject::cpuSeconds);
         }
     }
 
@@ -170,9 +151,7 @@ final class TransfersCommand implements Callable<Integer> {
 
     private Script script(JsonTransfers transfers) {
         LongFunction<String> next = number -> transfers.next();
-        return isBatch()
-                ? new BatchScript(next, batch, Long.MAX_VALUE)
-                : new SingleScript(next, Long.MAX_VALUE);
+        return isBatch() ? new BatchScript(next, batch, Long.MAX_VALUE) : new SingleScript(next, Long.MAX_VALUE);
     }
 
     /** A Saga logs three events, TC/C five. */

@@ -38,24 +38,16 @@ final class WatchersCommand implements Callable<Integer> {
     private static final int BATCH = 64;
     private static final int CONNECTIONS = 16;
 
-    @Mixin private TargetOption target;
+    @Mixin
+    private TargetOption target;
 
-    @Option(
-            names = "--all",
-            paramLabel = "N",
-            description = "watchers of everything (${DEFAULT-VALUE})")
+    @Option(names = "--all", paramLabel = "N", description = "watchers of everything (${DEFAULT-VALUE})")
     private int all = 10;
 
-    @Option(
-            names = "--single",
-            paramLabel = "N",
-            description = "of one account each (${DEFAULT-VALUE})")
+    @Option(names = "--single", paramLabel = "N", description = "of one account each (${DEFAULT-VALUE})")
     private int single = 1_000;
 
-    @Option(
-            names = "--rate",
-            paramLabel = "N",
-            description = "transfers a second (${DEFAULT-VALUE})")
+    @Option(names = "--rate", paramLabel = "N", description = "transfers a second (${DEFAULT-VALUE})")
     private int rate = 50_000;
 
     @Option(names = "--seconds", paramLabel = "N", description = "of each turn (${DEFAULT-VALUE})")
@@ -80,16 +72,13 @@ final class WatchersCommand implements Callable<Integer> {
             for (int round = 0; round <= rounds; round++) {
                 String name = round == 0 ? "warmup" : "round" + round;
                 turn(line, seconds, figures, name + "_alone");
-                try (Watchers watchers =
-                        new Watchers(
-                                new InetSocketAddress(
-                                        subject.address().host(), subject.address().port()))) {
+                try (Watchers watchers = new Watchers(new InetSocketAddress(
+                        subject.address().host(), subject.address().port()))) {
                     List<AtomicLong> seen = connect(watchers, funded.accounts());
                     turn(line, round == 0 ? warmup : seconds, figures, name + "_watched");
                     OptionalLong slowest =
                             seen.stream().limit(all).mapToLong(AtomicLong::get).min();
-                    slowest.ifPresent(
-                            at -> figures.number(name + "_behind", subject.sequence() - at));
+                    slowest.ifPresent(at -> figures.number(name + "_behind", subject.sequence() - at));
                     figures.number(
                                     name + "_served_watchers",
                                     seen.stream().filter(at -> at.get() > 0).count())
@@ -105,12 +94,7 @@ final class WatchersCommand implements Callable<Integer> {
     private List<AtomicLong> connect(Watchers watchers, BenchAccounts accounts) throws IOException {
         List<AtomicLong> seen = new ArrayList<>();
         for (int i = 0; i < all + single; i++) {
-            seen.add(
-                    watchers.add(
-                            "from=now"
-                                    + (i < all
-                                            ? ""
-                                            : "&account_id=" + accounts.customer(i % ACCOUNTS))));
+            seen.add(watchers.add("from=now" + (i < all ? "" : "&account_id=" + accounts.customer(i % ACCOUNTS))));
         }
         return seen;
     }

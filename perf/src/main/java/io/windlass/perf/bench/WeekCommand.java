@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code scripts/bench metrics week}, which starts both servers for this command. */
 @Command(
         name = "week",
-        description =
-                "A graph of a week of 512 counters from a node and from Prometheus, both empty.",
+        description = "A graph of a week of 512 counters from a node and from Prometheus, both empty.",
         mixinStandardHelpOptions = true)
 final class WeekCommand implements Callable<Integer> {
     private static final String METRIC = "week_cpu_seconds_total";
@@ -53,18 +52,10 @@ final class WeekCommand implements Callable<Integer> {
     @Option(names = "--node-pid", paramLabel = "N", required = true, description = "its process")
     private long nodePid;
 
-    @Option(
-            names = "--prometheus",
-            paramLabel = "host:port",
-            required = true,
-            description = "the peer")
+    @Option(names = "--prometheus", paramLabel = "host:port", required = true, description = "the peer")
     private String peerAddress = "";
 
-    @Option(
-            names = "--prometheus-pid",
-            paramLabel = "N",
-            required = true,
-            description = "its process")
+    @Option(names = "--prometheus-pid", paramLabel = "N", required = true, description = "its process")
     private long peerPid;
 
     @Option(
@@ -72,8 +63,7 @@ final class WeekCommand implements Callable<Integer> {
             paramLabel = "SECONDS",
             split = ",",
             defaultValue = "600,300",
-            description =
-                    "steps of the graph; Grafana takes 600 at 1,000 pixels (${DEFAULT-VALUE})")
+            description = "steps of the graph; Grafana takes 600 at 1,000 pixels (${DEFAULT-VALUE})")
     private List<Integer> steps = List.of();
 
     @Option(
@@ -100,9 +90,7 @@ final class WeekCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<Server> servers =
-                List.of(
-                        new Server("windlass", nodeAddress, nodePid),
-                        new Server("prometheus", peerAddress, peerPid));
+                List.of(new Server("windlass", nodeAddress, nodePid), new Server("prometheus", peerAddress, peerPid));
         write(servers);
         for (Server server : servers) {
             awaitQuiet(server);
@@ -118,23 +106,20 @@ final class WeekCommand implements Callable<Integer> {
         List<Labels> series = new ArrayList<>();
         for (int i = 0; i < SERIES; i++) {
             int cpu = i / MODES.size();
-            series.add(
-                    Labels.of(
-                            Map.of(
-                                    Labels.METRIC,
-                                    METRIC,
-                                    "instance",
-                                    "host-" + cpu / CPUS,
-                                    "cpu",
-                                    Integer.toString(cpu % CPUS),
-                                    "mode",
-                                    MODES.get(i % MODES.size()))));
+            series.add(Labels.of(Map.of(
+                    Labels.METRIC,
+                    METRIC,
+                    "instance",
+                    "host-" + cpu / CPUS,
+                    "cpu",
+                    Integer.toString(cpu % CPUS),
+                    "mode",
+                    MODES.get(i % MODES.size()))));
         }
         SampleWrites writes = new SampleWrites(series, 0);
         long first = 1_000 * (endSeconds - WEEK_SECONDS) + PHASE_MILLIS;
         for (int done = 0; done < SAMPLES; done += SAMPLES_IN_A_REQUEST) {
-            byte[] body =
-                    writes.next(first + done * SampleWrites.STEP_MILLIS, SAMPLES_IN_A_REQUEST);
+            byte[] body = writes.next(first + done * SampleWrites.STEP_MILLIS, SAMPLES_IN_A_REQUEST);
             for (Server server : servers) {
                 SamplesCommand.fetch("http://" + server.address() + "/api/v1/write", body);
             }
@@ -167,15 +152,14 @@ final class WeekCommand implements Callable<Integer> {
 
     /** The servers take turns, so that both meet the same disturbances. */
     private void measure(List<Server> servers, int step, Figures figures) {
-        String path =
-                "query_range?query="
-                        + encoded(QUERY)
-                        + "&step="
-                        + step
-                        + "&start="
-                        + (endSeconds - WEEK_SECONDS)
-                        + "&end="
-                        + endSeconds;
+        String path = "query_range?query="
+                + encoded(QUERY)
+                + "&step="
+                + step
+                + "&start="
+                + (endSeconds - WEEK_SECONDS)
+                + "&end="
+                + endSeconds;
         String prefix = "step_" + step + "_";
         for (int i = 0; i < WARM_UP_RUNS; i++) {
             int points = compare(servers.get(0).get(path), servers.get(1).get(path));
@@ -207,19 +191,13 @@ final class WeekCommand implements Callable<Integer> {
         Map<String, Double> expected = points(peer);
         if (expected.isEmpty() || !found.keySet().equals(expected.keySet())) {
             throw new BenchException(
-                    "the node has "
-                            + found.size()
-                            + " points, and Prometheus "
-                            + expected.size()
-                            + " others");
+                    "the node has " + found.size() + " points, and Prometheus " + expected.size() + " others");
         }
-        expected.forEach(
-                (point, value) -> {
-                    if (!(Math.abs(found.get(point) - value) <= TOLERANCE * value)) {
-                        throw new BenchException(
-                                point + " is " + found.get(point) + ", and in Prometheus " + value);
-                    }
-                });
+        expected.forEach((point, value) -> {
+            if (!(Math.abs(found.get(point) - value) <= TOLERANCE * value)) {
+                throw new BenchException(point + " is " + found.get(point) + ", and in Prometheus " + value);
+            }
+        });
         return found.size();
     }
 
@@ -232,8 +210,7 @@ final class WeekCommand implements Callable<Integer> {
             for (int j = 0; j < values.size(); j++) {
                 JsonArray point = values.getJsonArray(j);
                 points.put(
-                        series.getJsonObject("metric") + " at " + point.getLong(0),
-                        Double.valueOf(point.getString(1)));
+                        series.getJsonObject("metric") + " at " + point.getLong(0), Double.valueOf(point.getString(1)));
             }
         }
         return points;

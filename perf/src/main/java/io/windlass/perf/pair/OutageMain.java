@@ -45,8 +45,7 @@ public final class OutageMain {
     }
 
     /** Measures once. */
-    public static void main(String[] arguments)
-            throws IOException, InterruptedException, ExecutionException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         OutageMain load = new OutageMain(arguments[0], Integer.parseInt(arguments[1]));
         int clients = Integer.parseInt(arguments[2]);
         for (int client = 0; client < clients; client++) {
@@ -82,10 +81,7 @@ public final class OutageMain {
 
     private void open(String account) throws IOException, InterruptedException {
         JsonObject body =
-                new JsonObject()
-                        .put("currency", "JPY")
-                        .put("affinity", true)
-                        .put("overdraft_limit", "1000000000");
+                new JsonObject().put("currency", "JPY").put("affinity", true).put("overdraft_limit", "1000000000");
         HttpResponse<String> answer = send("PUT", "/v1/accounts/" + account, body.encode());
         if (answer.statusCode() != CREATED) {
             throw new IOException("the account " + account + " is not opened: " + answer.body());
@@ -102,15 +98,14 @@ public final class OutageMain {
     }
 
     private void pay(int client, String id) throws IOException, InterruptedException {
-        String body =
-                new JsonObject()
-                        .put("transaction_id", id)
-                        .put("from_account", account(0, client))
-                        .put("to_account", account(1, client))
-                        .put("amount", "1")
-                        .put("currency", "JPY")
-                        .put("strategy", strategy)
-                        .encode();
+        String body = new JsonObject()
+                .put("transaction_id", id)
+                .put("from_account", account(0, client))
+                .put("to_account", account(1, client))
+                .put("amount", "1")
+                .put("currency", "JPY")
+                .put("strategy", strategy)
+                .encode();
         long begin = System.nanoTime();
         HttpResponse<String> answer = send("POST", "/v1/transfers", body);
         while (answer.statusCode() != OK) {
@@ -153,12 +148,11 @@ public final class OutageMain {
 
     private HttpResponse<String> send(String method, String path, String body)
             throws IOException, InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                        .timeout(PATIENCE)
-                        .header("Content-Type", "application/json")
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(PATIENCE)
+                .header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -6,8 +6,7 @@ package io.windlass.perf.pair;
  */
 final class TwoPhases extends Payer {
     private static final String PREPARE =
-            "begin; update account set balance = balance %s 1 where id = %d;"
-                    + " prepare transaction '%s'";
+            "begin; update account set balance = balance %s 1 where id = %d;" + " prepare transaction '%s'";
 
     TwoPhases(int from, int to) {
         super(new PostgresSide(from), new PostgresSide(to));

@@ -35,36 +35,32 @@ final class MeasuredPartition implements PartitionObserver {
     private volatile SharedTable shared;
 
     MeasuredPartition(Disk disk, Limits.State state) {
-        PartitionPorts world =
-                new PartitionPorts(
-                        disk,
-                        new SystemClock(),
-                        new SecureRandom()::nextLong,
-                        partitionLoop,
-                        raftLoop,
-                        readerLoop,
-                        ReplicaLink.NONE);
-        LogSettings log =
-                new LogSettings("partitions/1", 1, 256 << 20, FRAME_BYTES, 4 * FRAME_BYTES);
-        partition =
-                new Partition(
-                        1,
-                        List.of(feature),
-                        world,
-                        new RaftConsensus(world, RaftSettings.alone("1", log, 10_000)),
-                        new LogReader(disk, log),
-                        new Limits(65_536, 8_192, 1 << 20, 2, 10_000_000_000L, state),
-                        this);
+        PartitionPorts world = new PartitionPorts(
+                disk,
+                new SystemClock(),
+                new SecureRandom()::nextLong,
+                partitionLoop,
+                raftLoop,
+                readerLoop,
+                ReplicaLink.NONE);
+        LogSettings log = new LogSettings("partitions/1", 1, 256 << 20, FRAME_BYTES, 4 * FRAME_BYTES);
+        partition = new Partition(
+                1,
+                List.of(feature),
+                world,
+                new RaftConsensus(world, RaftSettings.alone("1", log, 10_000)),
+                new LogReader(disk, log),
+                new Limits(65_536, 8_192, 1 << 20, 2, 10_000_000_000L, state),
+                this);
         partitionLoop.execute(partition::start);
     }
 
     /** Runs {@code action} on the partition's loop. */
     void run(java.util.function.Consumer<Partition> action) {
-        partitionLoop.execute(
-                () -> {
-                    action.accept(partition);
-                    partition.tick();
-                });
+        partitionLoop.execute(() -> {
+            action.accept(partition);
+            partition.tick();
+        });
     }
 
     SharedTable shared() {
@@ -73,8 +69,7 @@ final class MeasuredPartition implements PartitionObserver {
 
     void stop() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
-        partitionLoop.execute(
-                () -> partition.stop(() -> raftLoop.execute(() -> stopped.complete(null))));
+        partitionLoop.execute(() -> partition.stop(() -> raftLoop.execute(() -> stopped.complete(null))));
         stopped.join();
         partitionLoop.stop();
         raftLoop.stop();
@@ -84,14 +79,12 @@ final class MeasuredPartition implements PartitionObserver {
     @Override
     public void restored(long sequence, long bytes, long nanos) {
         restoredNanos = System.nanoTime() - startNanos;
-        System.out.printf(
-                "snapshot_bytes=%d snapshot_load_s=%.3f%n", bytes, nanos / NANOS_PER_SECOND);
+        System.out.printf("snapshot_bytes=%d snapshot_load_s=%.3f%n", bytes, nanos / NANOS_PER_SECOND);
     }
 
     @Override
     public void snapshotMade(long sequence, long bytes, long nanos) {
-        System.out.printf(
-                "snapshot_made_bytes=%d snapshot_made_s=%.3f%n", bytes, nanos / NANOS_PER_SECOND);
+        System.out.printf("snapshot_made_bytes=%d snapshot_made_s=%.3f%n", bytes, nanos / NANOS_PER_SECOND);
         madeSnapshot.complete(null);
     }
 
@@ -106,19 +99,16 @@ final class MeasuredPartition implements PartitionObserver {
     @Override
     public void recovered(long frames, long events) {
         double seconds = (System.nanoTime() - startNanos - restoredNanos) / NANOS_PER_SECOND;
-        double cpu =
-                ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / NANOS_PER_SECOND;
+        double cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / NANOS_PER_SECOND;
         System.out.printf(
-                "replayed_frames=%d replayed_events=%d replay_s=%.3f events_per_s=%.0f"
-                        + " events_per_cpu_s=%.0f%n",
+                "replayed_frames=%d replayed_events=%d replay_s=%.3f events_per_s=%.0f" + " events_per_cpu_s=%.0f%n",
                 frames, events, seconds, events / seconds, events / cpu);
     }
 
     @Override
     public void ready() {
         System.out.printf(
-                "ready_s=%.3f digest=%016x%n",
-                (System.nanoTime() - startNanos) / NANOS_PER_SECOND, partition.digest());
+                "ready_s=%.3f digest=%016x%n", (System.nanoTime() - startNanos) / NANOS_PER_SECOND, partition.digest());
         isReady.complete(null);
     }
 

@@ -28,8 +28,7 @@ final class PackedLoad<S> {
     private final SplittableRandom random = new SplittableRandom(7);
     private final int currency;
 
-    PackedLoad(
-            Feature<S> feature, MeasuredPartition target, int accounts, int batch, int inFlight) {
+    PackedLoad(Feature<S> feature, MeasuredPartition target, int accounts, int batch, int inFlight) {
         this.feature = feature;
         this.kind = feature.packed().get(0);
         this.target = target;
@@ -38,12 +37,8 @@ final class PackedLoad<S> {
         this.inFlight = inFlight;
         this.room = new Semaphore(inFlight);
         CompletableFuture<Long> detail = new CompletableFuture<>();
-        target.run(
-                partition ->
-                        partition.ask(
-                                feature,
-                                kind.resolver().handleOf(0, "a-0").question(),
-                                reply -> takeDetail(reply.answer(), detail)));
+        target.run(partition -> partition.ask(
+                feature, kind.resolver().handleOf(0, "a-0").question(), reply -> takeDetail(reply.answer(), detail)));
         this.currency = (int) (detail.join() & CURRENCY_MASK);
     }
 
@@ -102,12 +97,11 @@ final class PackedLoad<S> {
 
     /** Completes {@code detail} with that field of a resolved handle. */
     private static void takeDetail(Answer answer, CompletableFuture<Long> detail) {
-        NumberWriter numbers =
-                (name, value) -> {
-                    if (name.equals("detail")) {
-                        detail.complete(value);
-                    }
-                };
+        NumberWriter numbers = (name, value) -> {
+            if (name.equals("detail")) {
+                detail.complete(value);
+            }
+        };
         ((Answer.Accepted) answer).document().write(numbers);
     }
 }

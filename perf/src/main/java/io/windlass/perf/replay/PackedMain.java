@@ -27,13 +27,8 @@ public final class PackedMain {
             MeasuredPartition partition = new MeasuredPartition(disk, Limits.State.DEFAULT);
             partition.isReady.join();
             new WalletLoad<>(partition.feature, partition).open(accounts);
-            PackedLoad<?> load =
-                    new PackedLoad<>(
-                            partition.feature,
-                            partition,
-                            accounts,
-                            argument(arguments, 3, 8_192),
-                            argument(arguments, 4, 4));
+            PackedLoad<?> load = new PackedLoad<>(
+                    partition.feature, partition, accounts, argument(arguments, 3, 8_192), argument(arguments, 4, 4));
             for (int i = 0; i < seconds; i += STRETCH_SECONDS) {
                 measure(load);
             }

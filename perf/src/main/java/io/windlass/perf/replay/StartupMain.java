@@ -14,8 +14,7 @@ import java.nio.file.Path;
  * starts from that. Prints key=value lines; the first replay of a process is the cold one.
  */
 public final class StartupMain {
-    private static final Limits.State NO_SNAPSHOT =
-            new Limits.State(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    private static final Limits.State NO_SNAPSHOT = new Limits.State(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
     private static final Limits.State SNAPSHOT = new Limits.State(1, 1, Long.MAX_VALUE);
 
     private StartupMain() {}
@@ -54,8 +53,7 @@ public final class StartupMain {
         }
     }
 
-    private static void start(Path directory, Limits.State limits, boolean snapshot)
-            throws IOException {
+    private static void start(Path directory, Limits.State limits, boolean snapshot) throws IOException {
         try (FileDisk disk = FileDisk.open(directory)) {
             MeasuredPartition partition = new MeasuredPartition(disk, limits);
             partition.isReady.join();

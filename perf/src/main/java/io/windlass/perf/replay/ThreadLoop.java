@@ -14,13 +14,11 @@ final class ThreadLoop implements Loop {
     private final ScheduledExecutorService thread;
 
     ThreadLoop(String name) {
-        thread =
-                Executors.newSingleThreadScheduledExecutor(
-                        task -> {
-                            Thread made = new Thread(task, name);
-                            made.setDaemon(true);
-                            return made;
-                        });
+        thread = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread made = new Thread(task, name);
+            made.setDaemon(true);
+            return made;
+        });
     }
 
     @Override

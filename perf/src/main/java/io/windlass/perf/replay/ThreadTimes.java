@@ -17,10 +17,7 @@ record ThreadTimes(Map<String, Long> nanos) {
         Map<String, Long> nanos = new TreeMap<>();
         for (ThreadInfo info : threads.getThreadInfo(threads.getAllThreadIds())) {
             if (info != null) {
-                nanos.merge(
-                        info.getThreadName(),
-                        threads.getThreadCpuTime(info.getThreadId()),
-                        Long::sum);
+                nanos.merge(info.getThreadName(), threads.getThreadCpuTime(info.getThreadId()), Long::sum);
             }
         }
         return new ThreadTimes(nanos);

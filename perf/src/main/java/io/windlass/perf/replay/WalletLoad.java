@@ -60,11 +60,10 @@ final class WalletLoad<S> {
     }
 
     private void send(String words, int count, Fields fields) {
-        Endpoint<S> endpoint =
-                feature.endpoints().stream()
-                        .filter(found -> words.equals(found.method() + " " + found.path()))
-                        .findFirst()
-                        .orElseThrow();
+        Endpoint<S> endpoint = feature.endpoints().stream()
+                .filter(found -> words.equals(found.method() + " " + found.path()))
+                .findFirst()
+                .orElseThrow();
         for (int from = 0; from < count; from += GROUP) {
             int first = from;
             int size = Math.min(GROUP, count - from);
@@ -75,12 +74,10 @@ final class WalletLoad<S> {
         room.release(IN_FLIGHT);
     }
 
-    private void submit(
-            Partition partition, Endpoint<S> endpoint, Fields fields, int first, int size) {
+    private void submit(Partition partition, Endpoint<S> endpoint, Fields fields, int first, int size) {
         Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
         for (int i = first; i < first + size; i++) {
-            Request request =
-                    FieldValues.of(endpoint.fields(), fields.of(i), Map.of(), target.shared());
+            Request request = FieldValues.of(endpoint.fields(), fields.of(i), Map.of(), target.shared());
             Read<Verb.Intent<S>> read = submit.reader().read(request);
             Verb.Intent<S> intent = ((Read.Good<Verb.Intent<S>>) read).value();
             partition.submit(feature, intent.command(), this::answered);

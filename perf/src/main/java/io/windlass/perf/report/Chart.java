@@ -16,8 +16,7 @@ final class Chart {
     private static final int DOUBLING = 48;
     private static final double AXIS_MIN = 0.25;
     private static final double AXIS_MAX = 32;
-    private static final String FRAME =
-            """
+    private static final String FRAME = """
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 840 %1$d" width="840" role="img">
             <title>Times as fast as each peer</title>
             <style>
@@ -36,13 +35,11 @@ final class Chart {
             <text class="soft" x="16" y="46">Median and range of the rounds on %2$s</text>
             %3$s</svg>
             """;
-    private static final String TICK =
-            """
+    private static final String TICK = """
             <path class="grid" d="M%1$d %2$d V%3$d"/>
             <text class="soft" x="%1$d" y="%3$d" dy="16" text-anchor="middle">%4$s</text>
             """;
-    private static final String BAR =
-            """
+    private static final String BAR = """
             <g transform="translate(0 %d)">
             <text x="16" y="17">%s</text><text class="soft" x="230" y="17">%s</text>
             <rect class="%s" x="%d" y="5" width="%d" height="16"/>
@@ -61,18 +58,17 @@ final class Chart {
         if (Double.isInfinite(times)) {
             return;
         }
-        bars.append(
-                fill(
-                        BAR,
-                        bottom,
-                        escaped(figure.label()),
-                        escaped(figure.peer()),
-                        times < 1 ? "slower" : "faster",
-                        Math.min(x(1), x(times)),
-                        Math.abs(x(times) - x(1)),
-                        x(speed.applyAsDouble(found.lowest())),
-                        x(speed.applyAsDouble(found.highest())),
-                        Report.shown(times)));
+        bars.append(fill(
+                BAR,
+                bottom,
+                escaped(figure.label()),
+                escaped(figure.peer()),
+                times < 1 ? "slower" : "faster",
+                Math.min(x(1), x(times)),
+                Math.abs(x(times) - x(1)),
+                x(speed.applyAsDouble(found.lowest())),
+                x(speed.applyAsDouble(found.highest())),
+                Report.shown(times)));
         bottom += ROW;
     }
 

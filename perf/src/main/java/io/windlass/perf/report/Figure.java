@@ -18,14 +18,7 @@ import java.util.List;
  * @param peerKey the key of that one's value
  * @param label the name of the work in the chart; empty if the chart leaves the row out
  */
-record Figure(
-        String table,
-        String part,
-        String title,
-        String key,
-        String peer,
-        String peerKey,
-        String label) {
+record Figure(String table, String part, String title, String key, String peer, String peerKey, String label) {
     static final List<Figure> ALL = read();
 
     /** All rows but those of {@code scripts/bench against}. */
@@ -41,15 +34,14 @@ record Figure(
         List<Figure> figures = new ArrayList<>();
         String table = "";
         try (InputStream file = Figure.class.getResourceAsStream("/figures.txt")) {
-            for (String line :
-                    new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
+            for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
                 if (line.startsWith("[")) {
                     table = line.substring(1, line.length() - 1);
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
                     String[] cell = (line + " | ").split(" \\| ", -1);
-                    figures.add(
-                            new Figure(
-                                    table, cell[0], cell[1], cell[2], cell[3], cell[4], cell[5]));
+                    figures.add(new Figure(table, cell[0], cell[1], cell[2], cell[3], cell[4], cell[5]));
                 }
             }
         } catch (IOException e) {

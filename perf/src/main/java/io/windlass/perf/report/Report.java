@@ -17,13 +17,11 @@ import java.util.stream.Stream;
  * exits with 1 if one is not measured. {@code Report RAW --write DIRECTORY} writes page and chart.
  */
 public final class Report {
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             | what | Windlass | peer or limit | its value | ratio | spread | a better ratio is |
             |---|---:|---|---:|---:|---:|---|
             """;
-    private static final String INTRODUCTION =
-            """
+    private static final String INTRODUCTION = """
             # Current figures
 
             `scripts/bench report` writes this page. It measures Windlass and each peer or limit in
@@ -59,17 +57,16 @@ public final class Report {
             Files.writeString(Path.of(arguments[2], "current.svg"), report.chart());
             return;
         }
-        List<Figure> figures =
-                Figure.ALL.stream().filter(figure -> figure.part().equals(arguments[2])).toList();
-        System.out.println(
-                figures.stream().map(report::row).collect(Collectors.joining("", HEAD, "")));
+        List<Figure> figures = Figure.ALL.stream()
+                .filter(figure -> figure.part().equals(arguments[2]))
+                .toList();
+        System.out.println(figures.stream().map(report::row).collect(Collectors.joining("", HEAD, "")));
         System.exit(figures.stream().map(report::compare).allMatch(Optional::isPresent) ? 0 : 1);
     }
 
     String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        for (String key :
-                List.of("machine", "date", "commit", "rounds", "peers", "CPU steal", "failed")) {
+        for (String key : List.of("machine", "date", "commit", "rounds", "peers", "CPU steal", "failed")) {
             String cell = texts(key).replace("|", "\\|").replace("<", "&lt;");
             if (!cell.isEmpty()) {
                 page.append("| ").append(key).append(" | ").append(cell).append(" |\n");

@@ -37,19 +37,19 @@ record Rounds(List<String> lines) {
     Optional<Comparison> compare(String key, String peerKey) {
         Map<String, Double> own = numbers(key);
         Map<String, Double> peer = numbers(peerKey);
-        List<String> rounds =
-                own.keySet().stream().filter(round -> peer.getOrDefault(round, 0.0) > 0).toList();
+        List<String> rounds = own.keySet().stream()
+                .filter(round -> peer.getOrDefault(round, 0.0) > 0)
+                .toList();
         if (rounds.isEmpty() || !texts("failed").isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Comparison(
-                        median(rounds.stream().map(own::get).toList()),
-                        median(rounds.stream().map(peer::get).toList()),
-                        rounds.stream()
-                                .map(one -> own.get(one) / peer.get(one))
-                                .sorted()
-                                .toList()));
+        return Optional.of(new Comparison(
+                median(rounds.stream().map(own::get).toList()),
+                median(rounds.stream().map(peer::get).toList()),
+                rounds.stream()
+                        .map(one -> own.get(one) / peer.get(one))
+                        .sorted()
+                        .toList()));
     }
 
     /** The values of a key by round, without those that are no numbers. */

@@ -47,19 +47,15 @@ final class BareFeature<S> {
     }
 
     static Map<String, Object> members(String body) {
-        Read<Map<String, Object>> read =
-                JsonReader.read(body.getBytes(StandardCharsets.ISO_8859_1));
+        Read<Map<String, Object>> read = JsonReader.read(body.getBytes(StandardCharsets.ISO_8859_1));
         return ((Read.Good<Map<String, Object>>) read).value();
     }
 
     /** Converts the members of a request body to a command. */
-    Command<S> command(
-            String method, String path, Map<String, Object> members, Map<String, String> inPath) {
+    Command<S> command(String method, String path, Map<String, Object> members, Map<String, String> inPath) {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             if (endpoint.path().equals(path) && endpoint.method().name().equals(method)) {
-                FieldValues values =
-                        FieldValues.of(
-                                endpoint.fields(), members, inPath, feature.shared(committed));
+                FieldValues values = FieldValues.of(endpoint.fields(), members, inPath, feature.shared(committed));
                 Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
                 Read<Verb.Intent<S>> read = submit.reader().read(values);
                 return ((Read.Good<Verb.Intent<S>>) read).value().command();

@@ -12,10 +12,7 @@ import java.util.Optional;
 /** A request made of the values of its fields. */
 public record FieldValues(Map<Field<?>, Object> values, SharedTable shared) implements Request {
     public static FieldValues of(
-            List<Field<?>> fields,
-            Map<String, Object> members,
-            Map<String, String> inPath,
-            SharedTable shared) {
+            List<Field<?>> fields, Map<String, Object> members, Map<String, String> inPath, SharedTable shared) {
         Map<Field<?>, Object> values = new HashMap<>();
         for (Field<?> field : fields) {
             Object raw = members.getOrDefault(field.name(), inPath.get(field.name()));

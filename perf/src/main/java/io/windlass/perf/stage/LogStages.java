@@ -67,7 +67,6 @@ public class LogStages {
     private LogFrameHeader header() {
         index++;
         int length = LogFrameHeader.lengthFor(frame);
-        return new LogFrameHeader(
-                length, LogFrameHeader.Kind.EVENTS, 1, 1, 1, index, index, index, index - 1);
+        return new LogFrameHeader(length, LogFrameHeader.Kind.EVENTS, 1, 1, 1, index, index, index, index - 1);
     }
 }

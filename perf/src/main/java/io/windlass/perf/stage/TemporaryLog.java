@@ -25,16 +25,10 @@ final class TemporaryLog implements Closeable {
     TemporaryLog() throws IOException {
         directory = Files.createTempDirectory("windlass-log-stages");
         disk = FileDisk.open(directory);
-        log =
-                new SegmentedLog(
-                        disk,
-                        new LogSettings(
-                                "partitions/1",
-                                1,
-                                SEGMENT_BYTES,
-                                FRAME_BYTES_MAX,
-                                2 * FRAME_BYTES_MAX),
-                        new LogEnd(0, 0, 0, 0));
+        log = new SegmentedLog(
+                disk,
+                new LogSettings("partitions/1", 1, SEGMENT_BYTES, FRAME_BYTES_MAX, 2 * FRAME_BYTES_MAX),
+                new LogEnd(0, 0, 0, 0));
     }
 
     /** Appends a frame, syncs it, and returns its position in the segment. */

@@ -41,10 +41,7 @@ public class TransferStages {
 
     /** A ledger with prepared new transfers and one duplicate. */
     private record Prepared<S>(
-            BareFeature<S> ledger,
-            List<Command<S>> commands,
-            List<Event<S>> events,
-            Command<S> repeated) {
+            BareFeature<S> ledger, List<Command<S>> commands, List<Event<S>> events, Command<S> repeated) {
         Object decide(int at) {
             return ledger.decide(commands.get(at));
         }
@@ -89,8 +86,7 @@ public class TransferStages {
         List<Command<S>> commands = new ArrayList<>();
         List<Event<S>> events = new ArrayList<>();
         for (int i = 0; i < TRANSFERS; i++) {
-            Command<S> command =
-                    ledger.command("POST", PATH, BareFeature.members(samples.next()), Map.of());
+            Command<S> command = ledger.command("POST", PATH, BareFeature.members(samples.next()), Map.of());
             commands.add(command);
             events.add(ledger.event(command));
         }

@@ -54,7 +54,10 @@ public class WriterComparison {
         channel.force(true);
         mapped = MappedBytes.mappedBytes(path.toFile(), FILE_BYTES);
         past = FileChannel.open(path, StandardOpenOption.WRITE, ExtendedOpenOption.DIRECT);
-        direct = ByteBuffer.allocateDirect(batch + PAGE).alignedSlice(PAGE).limit(batch).slice();
+        direct = ByteBuffer.allocateDirect(batch + PAGE)
+                .alignedSlice(PAGE)
+                .limit(batch)
+                .slice();
         bytes = new byte[batch];
     }
 

@@ -11,18 +11,17 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class BenchPagesTest {
-    private static final Set<String> SCRIPTS =
-            Set.of(
-                    "against",
-                    "last-room",
-                    "placement",
-                    "leaderboard",
-                    "report",
-                    "two-stores",
-                    "queue",
-                    "metrics",
-                    "sample-bytes",
-                    "queue-ids");
+    private static final Set<String> SCRIPTS = Set.of(
+            "against",
+            "last-room",
+            "placement",
+            "leaderboard",
+            "report",
+            "two-stores",
+            "queue",
+            "metrics",
+            "sample-bytes",
+            "queue-ids");
 
     @Test
     void theCommandsOfThePagesHaveOptionsThatExist() throws IOException {
@@ -31,8 +30,7 @@ class BenchPagesTest {
         for (List<String> command : commands) {
             if (!SCRIPTS.contains(command.get(0))) {
                 String[] arguments = command.toArray(String[]::new);
-                assertDoesNotThrow(
-                        () -> new CommandLine(Bench.class).parseArgs(arguments), command::toString);
+                assertDoesNotThrow(() -> new CommandLine(Bench.class).parseArgs(arguments), command::toString);
             }
         }
     }

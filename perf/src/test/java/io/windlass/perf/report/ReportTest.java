@@ -19,16 +19,13 @@ import org.xml.sax.InputSource;
 class ReportTest {
     private static final String CONSUMED = "| messages consumed, a second | ";
 
-    @TempDir private Path raw;
+    @TempDir
+    private Path raw;
 
     /** The medians of the values are 3,000 and 1,000, but no round has the ratio 3. */
     @Test
     void theRatioIsTheMedianOfTheRatiosOfEachRound() throws IOException {
-        write(
-                "queue",
-                consumed(1, "1000", "500"),
-                consumed(2, "3000", "6000"),
-                consumed(3, "4000", "1000"));
+        write("queue", consumed(1, "1000", "500"), consumed(2, "3000", "6000"), consumed(3, "4000", "1000"));
         assertRow(CONSUMED + "3,000 | Kafka | 1,000 | 2.00 | 0.500 to 4.00, unsteady | higher |");
     }
 
@@ -108,12 +105,9 @@ class ReportTest {
 
     /** The class, left edge, width and number of a peer's bar. */
     private String bar(String peer) throws XPathExpressionException {
-        String path =
-                "concat(G/rect/@class, ' ', G/rect/@x, ' ', G/rect/@width, ' ', G/text[3])"
-                        .replace("G/", "//g[text='" + peer + "']/");
+        String path = "concat(G/rect/@class, ' ', G/rect/@x, ' ', G/rect/@width, ' ', G/text[3])"
+                .replace("G/", "//g[text='" + peer + "']/");
         String svg = new Report(raw).chart().replaceFirst(" xmlns=\"[^\"]*\"", "");
-        return XPathFactory.newInstance()
-                .newXPath()
-                .evaluate(path, new InputSource(new StringReader(svg)));
+        return XPathFactory.newInstance().newXPath().evaluate(path, new InputSource(new StringReader(svg)));
     }
 }

@@ -16,22 +16,20 @@ class BenchmarksRunTest {
 
     @Test
     void everyBenchmarkRunsOnceWithTinyInput() throws RunnerException {
-        Collection<RunResult> results =
-                new Runner(
-                                new OptionsBuilder()
-                                        .include("^io\\.windlass\\.perf\\.stage\\.")
-                                        .param("accounts", "100")
-                                        .param("frame", "1600")
-                                        .param("batch", "8192")
-                                        .param("members", "1000")
-                                        .forks(0)
-                                        .warmupIterations(0)
-                                        .measurementIterations(1)
-                                        .measurementTime(TimeValue.milliseconds(20))
-                                        .verbosity(VerboseMode.SILENT)
-                                        .shouldFailOnError(true)
-                                        .build())
-                        .run();
+        Collection<RunResult> results = new Runner(new OptionsBuilder()
+                        .include("^io\\.windlass\\.perf\\.stage\\.")
+                        .param("accounts", "100")
+                        .param("frame", "1600")
+                        .param("batch", "8192")
+                        .param("members", "1000")
+                        .forks(0)
+                        .warmupIterations(0)
+                        .measurementIterations(1)
+                        .measurementTime(TimeValue.milliseconds(20))
+                        .verbosity(VerboseMode.SILENT)
+                        .shouldFailOnError(true)
+                        .build())
+                .run();
         assertEquals(BENCHMARKS, results.size());
     }
 }

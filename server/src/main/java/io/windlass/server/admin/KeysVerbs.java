@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
 public final class KeysVerbs extends Subcommand {
     private static final String ALL = "/v1/keys";
 
-    @Mixin private TargetOptions target;
+    @Mixin
+    private TargetOptions target;
 
     @Override
     protected void run() throws IOException {
@@ -37,10 +38,7 @@ public final class KeysVerbs extends Subcommand {
         String cursor = null;
         do {
             JsonObject page =
-                    node.send(
-                            "GET",
-                            cursor == null ? ALL : ALL + "?cursor=" + encoded(cursor),
-                            Buffer.buffer());
+                    node.send("GET", cursor == null ? ALL : ALL + "?cursor=" + encoded(cursor), Buffer.buffer());
             keys.addAll(page.getJsonArray("keys"));
             cursor = page.getString("next_cursor");
         } while (cursor != null);
@@ -50,18 +48,14 @@ public final class KeysVerbs extends Subcommand {
 
     @Command(name = "create", description = "Creates a key on the log, and prints it once.")
     void create(
-            @Parameters(index = "0", paramLabel = "NAME", description = "a name for people")
-                    String name,
+            @Parameters(index = "0", paramLabel = "NAME", description = "a name for people") String name,
             @Parameters(
                             index = "1..*",
                             arity = "1..*",
                             paramLabel = "GRANT",
                             description = "such as wallet:read or queue:write:logs-")
                     List<String> grants,
-            @Option(
-                            names = "--tenant",
-                            paramLabel = "N",
-                            description = "another tenant than that of the caller")
+            @Option(names = "--tenant", paramLabel = "N", description = "another tenant than that of the caller")
                     Optional<Long> tenant,
             @Option(
                             names = "--expires",
@@ -93,25 +87,18 @@ public final class KeysVerbs extends Subcommand {
 
     @Command(name = "delete", description = "Ends a key and removes it.")
     void delete(@Parameters(paramLabel = "KEY_ID") String id) throws IOException {
-        print(
-                target.connect(terminal()).send("DELETE", path(id), Buffer.buffer()),
-                "deleted " + id);
+        print(target.connect(terminal()).send("DELETE", path(id), Buffer.buffer()), "deleted " + id);
     }
 
     @Command(name = "new", description = "Prints a key and its line for http.keys. Needs no node.")
     void draw(
-            @Parameters(
-                            index = "0",
-                            paramLabel = "TENANT",
-                            defaultValue = NewKey.TENANT,
-                            description = "a number (0)")
+            @Parameters(index = "0", paramLabel = "TENANT", defaultValue = NewKey.TENANT, description = "a number (0)")
                     String tenant,
             @Parameters(
                             index = "1",
                             paramLabel = "GRANTS",
                             defaultValue = NewKey.GRANTS,
-                            description =
-                                    "joined by + (read+write); the owner has read+write+operate")
+                            description = "joined by + (read+write); the owner has read+write+operate")
                     String grants) {
         NewKey key = NewKey.draw(tenant, grants);
         print(JsonObject.of("key", key.secret(), "line", key.line()), key.text());

@@ -32,7 +32,8 @@ public record NewKey(String secret, String line) {
             throw new SettingsException(USAGE);
         }
         String tenant = arguments.size() > 1 ? arguments.get(1) : TENANT;
-        out.println(draw(tenant, arguments.size() > 2 ? arguments.get(2) : GRANTS).text());
+        out.println(
+                draw(tenant, arguments.size() > 2 ? arguments.get(2) : GRANTS).text());
     }
 
     static NewKey draw(String tenant, String grants) {

@@ -23,20 +23,12 @@ final class StatusText {
     }
 
     private static TextTable summary(JsonObject status, JsonObject node) {
-        String commit =
-                node.containsKey("commit") ? " (commit " + node.getValue("commit") + ")" : "";
-        TextTable table =
-                new TextTable(
-                                "node",
-                                node.getValue("node_id") + " at " + status.getValue("address"))
-                        .add(
-                                "state",
-                                status.getBoolean("ready")
-                                        ? "ready"
-                                        : "not ready: " + status.getValue("detail"))
-                        .add("version", node.getValue("version") + commit)
-                        .add("format", node.getValue("format"))
-                        .add("systems", words(node, "systems"));
+        String commit = node.containsKey("commit") ? " (commit " + node.getValue("commit") + ")" : "";
+        TextTable table = new TextTable("node", node.getValue("node_id") + " at " + status.getValue("address"))
+                .add("state", status.getBoolean("ready") ? "ready" : "not ready: " + status.getValue("detail"))
+                .add("version", node.getValue("version") + commit)
+                .add("format", node.getValue("format"))
+                .add("systems", words(node, "systems"));
         if (node.containsKey("disk")) {
             double free = node.getJsonObject("disk").getLong("free_bytes") / GIBIBYTE;
             table.add("disk", String.format(Locale.ROOT, "%.1f GiB free", free));
@@ -46,12 +38,7 @@ final class StatusText {
         }
         for (JsonObject replica : objects(node, "partitions")) {
             if (replica.containsKey("failure")) {
-                table.add(
-                        "failed",
-                        "partition "
-                                + replica.getValue("partition")
-                                + ": "
-                                + replica.getValue("failure"));
+                table.add("failed", "partition " + replica.getValue("partition") + ": " + replica.getValue("failure"));
             }
         }
         return table;
@@ -60,10 +47,8 @@ final class StatusText {
     private static TextTable partitions(JsonObject node, JsonObject cluster) {
         Map<Object, JsonObject> local = new HashMap<>();
         objects(node, "partitions").forEach(one -> local.put(one.getValue("partition"), one));
-        TextTable table =
-                new TextTable("PARTITION", "GROUP", "LEADER", "REPLICAS", "ROLE", "POSITION");
-        for (JsonObject one :
-                objects(cluster.containsKey("partitions") ? cluster : node, "partitions")) {
+        TextTable table = new TextTable("PARTITION", "GROUP", "LEADER", "REPLICAS", "ROLE", "POSITION");
+        for (JsonObject one : objects(cluster.containsKey("partitions") ? cluster : node, "partitions")) {
             JsonObject here = local.getOrDefault(one.getValue("partition"), new JsonObject());
             table.add(
                     one.getValue("partition"),
@@ -79,10 +64,7 @@ final class StatusText {
     private static TextTable nodes(JsonObject cluster) {
         TextTable table = new TextTable("NODE", "STATE", "VERSION");
         for (JsonObject one : objects(cluster, "nodes")) {
-            table.add(
-                    one.getValue("name"),
-                    one.getBoolean("up") ? "up" : "down",
-                    one.getValue("version"));
+            table.add(one.getValue("name"), one.getBoolean("up") ? "up" : "down", one.getValue("version"));
         }
         return table;
     }
@@ -90,9 +72,7 @@ final class StatusText {
     /** The items of a list with commas between them, or a dash. */
     static String words(JsonObject parent, String list) {
         JsonArray items = parent.getJsonArray(list, new JsonArray());
-        return items.isEmpty()
-                ? "-"
-                : items.stream().map(String::valueOf).collect(Collectors.joining(","));
+        return items.isEmpty() ? "-" : items.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     static List<JsonObject> objects(JsonObject parent, String list) {

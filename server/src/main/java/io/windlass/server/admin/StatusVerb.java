@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
 public final class StatusVerb extends Subcommand {
     private static final int OK = 200;
 
-    @Mixin private TargetOptions target;
+    @Mixin
+    private TargetOptions target;
 
     @Override
     protected void run() throws IOException {
@@ -31,8 +32,7 @@ public final class StatusVerb extends Subcommand {
             throw new IOException(node.address() + " is no Windlass node: " + info.detail());
         }
         NodeApi.Response ready = get(node, "/health/ready");
-        JsonObject status =
-                JsonObject.of("address", node.address().toString(), "ready", ready.status() == OK);
+        JsonObject status = JsonObject.of("address", node.address().toString(), "ready", ready.status() == OK);
         if (ready.status() != OK) {
             status.put("detail", ready.detail());
         }

@@ -27,8 +27,9 @@ final class ArchiveMover {
     ArchiveMover(NodeConfig config, StoredDisk disk) {
         this.config = config;
         this.disk = disk;
-        this.offload =
-                config.store().archive().map(place -> disk.offload(place, config.peers().node()));
+        this.offload = config.store()
+                .archive()
+                .map(place -> disk.offload(place, config.peers().node()));
     }
 
     void register(MeterRegistry registry) {
@@ -40,8 +41,7 @@ final class ArchiveMover {
         Gauge.builder("windlass.archive.cache.bytes", disk::cachedBytes)
                 .description("The bytes from the object store that the disk holds for reads")
                 .register(registry);
-        FunctionCounter.builder(
-                        "windlass.archive.upload.failures", offloadFailures, AtomicLong::get)
+        FunctionCounter.builder("windlass.archive.upload.failures", offloadFailures, AtomicLong::get)
                 .description("Attempts to move archived files to the object store that have failed")
                 .register(registry);
         FunctionCounter.builder("windlass.archive.read.failures", disk, StoredDisk::fetchFailures)
@@ -53,7 +53,9 @@ final class ArchiveMover {
     void move(BooleanSupplier isStopping) {
         try {
             offload.orElseThrow()
-                    .run(config.money().numbers().stream().map(PartitionFiles::log).toList());
+                    .run(config.money().numbers().stream()
+                            .map(PartitionFiles::log)
+                            .toList());
             if (!offloadFailure.isEmpty()) {
                 LOG.info("archived files move to the object store again");
             }

@@ -41,10 +41,7 @@ import picocli.CommandLine.Option;
 public final class Backup extends Subcommand {
     private static final Duration PRUNE_PATIENCE = Duration.ofMinutes(4);
 
-    @Option(
-            names = "--to",
-            paramLabel = "PLACE",
-            description = "a new directory for the copy, or a repository")
+    @Option(names = "--to", paramLabel = "PLACE", description = "a new directory for the copy, or a repository")
     private Optional<String> to = Optional.empty();
 
     @Option(names = "--incremental", description = "with --to: makes the directory a repository")
@@ -56,10 +53,7 @@ public final class Backup extends Subcommand {
             description = "with --to: then deletes all but the newest N backups of this cluster")
     private Optional<Integer> keep = Optional.empty();
 
-    @Option(
-            names = "--list",
-            paramLabel = "PLACE",
-            description = "shows the backups of a repository")
+    @Option(names = "--list", paramLabel = "PLACE", description = "shows the backups of a repository")
     private Optional<String> listed = Optional.empty();
 
     @Option(names = "--verify", paramLabel = "PLACE", description = "reads and checks every byte")
@@ -68,25 +62,20 @@ public final class Backup extends Subcommand {
     @Option(names = "--delete", paramLabel = "PLACE", description = "deletes the backup --id")
     private Optional<String> deleted = Optional.empty();
 
-    @Option(
-            names = "--id",
-            paramLabel = "ID",
-            description = "with --verify or --delete: one backup of a repository")
+    @Option(names = "--id", paramLabel = "ID", description = "with --verify or --delete: one backup of a repository")
     private Optional<String> id = Optional.empty();
 
-    @Mixin private DataOptions data;
+    @Mixin
+    private DataOptions data;
 
     @Override
     protected void run() throws IOException, InterruptedException {
         if (Stream.of(to, listed, verified, deleted).filter(Optional::isPresent).count() != 1
                 || (to.isEmpty() && (isIncremental || keep.isPresent()))
-                || (id.isPresent()
-                        ? verified.isEmpty() && deleted.isEmpty()
-                        : deleted.isPresent())) {
-            throw usage(
-                    "usage: windlass backup --to DIR [--data DIR],"
-                            + " --to PLACE [--incremental] [--keep N],"
-                            + " --list PLACE, --verify PLACE [--id ID], or --delete PLACE --id ID");
+                || (id.isPresent() ? verified.isEmpty() && deleted.isEmpty() : deleted.isPresent())) {
+            throw usage("usage: windlass backup --to DIR [--data DIR],"
+                    + " --to PLACE [--incremental] [--keep N],"
+                    + " --list PLACE, --verify PLACE [--id ID], or --delete PLACE --id ID");
         }
         ObjectStores stores = data.stores(terminal());
         if (to.isPresent()) {
@@ -96,13 +85,9 @@ public final class Backup extends Subcommand {
         } else if (verified.isPresent()) {
             verify(StorePlaces.normal("--verify", verified.get()), stores);
         } else {
-            Repository repository =
-                    repository(StorePlaces.normal("--delete", deleted.get()), stores);
+            Repository repository = repository(StorePlaces.normal("--delete", deleted.get()), stores);
             repository.delete(id.get());
-            print(
-                    new JsonObject()
-                            .put("deleted", id.get())
-                            .put("swept", repository.sweep(System::currentTimeMillis)));
+            print(new JsonObject().put("deleted", id.get()).put("swept", repository.sweep(System::currentTimeMillis)));
         }
     }
 
@@ -124,32 +109,19 @@ public final class Backup extends Subcommand {
         try {
             BackupSource source = BackupSource.of(files, stores, RelayCalls.of(files.root()));
             source.silent()
-                    .forEach(
-                            node ->
-                                    terminal()
-                                            .err()
-                                            .println(
-                                                    "node "
-                                                            + node
-                                                            + " does not answer, and is left out"));
+                    .forEach(node -> terminal().err().println("node " + node + " does not answer, and is left out"));
             BackupRun run = new BackupRun(source, progress(bar()));
-            made =
-                    isRepository
-                            ? add(run, new Repository(stores.at(place)))
-                            : run.to(Path.of(place));
+            made = isRepository ? add(run, new Repository(stores.at(place))) : run.to(Path.of(place));
         } catch (VerbFailure | SettingsException refusal) {
             throw refusal;
         } catch (IOException | RuntimeException e) {
-            String rest =
-                    isRepository ? "the next one uses what was written" : "nothing is left of it";
+            String rest = isRepository ? "the next one uses what was written" : "nothing is left of it";
             throw new IOException("the backup has failed, " + rest + ": " + words(e), e);
         }
         print(summary(made, (System.nanoTime() - started) / 1e9));
         if (keep.isPresent()) {
             Repository repository = new Repository(stores.at(place));
-            terminal()
-                    .err()
-                    .println("older backups deleted: " + repository.prune(made.id(), keep.get()));
+            terminal().err().println("older backups deleted: " + repository.prune(made.id(), keep.get()));
             repository.sweep(System::currentTimeMillis);
         }
     }
@@ -164,32 +136,24 @@ public final class Backup extends Subcommand {
             throw usage(files.root() + " is no data directory of a node");
         }
         if (!files.isInUse()) {
-            throw usage(
-                    "no node runs on "
-                            + files.root()
-                            + ": while it is stopped, the directory itself can be copied (cp -a)");
+            throw usage("no node runs on "
+                    + files.root()
+                    + ": while it is stopped, the directory itself can be copied (cp -a)");
         }
         if (!StorePlaces.isBucket(place) && Path.of(place).startsWith(files.root())) {
             throw usage(place + " is inside of the data directory " + files.root());
         }
-        if (isRepository
-                && !StorePlaces.isBucket(place)
-                && Files.exists(Path.of(place, GroupCounts.FILE))) {
+        if (isRepository && !StorePlaces.isBucket(place) && Files.exists(Path.of(place, GroupCounts.FILE))) {
             throw usage(place + " is a single backup or a data directory, and no repository");
         }
         return files;
     }
 
     /** Waits for one who deletes chunks, and long enough for the lock of a killed one to expire. */
-    private BackupRun.Made add(BackupRun run, Repository repository)
-            throws IOException, InterruptedException {
+    private BackupRun.Made add(BackupRun run, Repository repository) throws IOException, InterruptedException {
         for (long second = 0; second < PRUNE_PATIENCE.toSeconds(); second++) {
-            Optional<Lease> taken =
-                    Lease.take(
-                            repository.store(),
-                            Lease.Work.BACKUP,
-                            Set.of(Lease.Work.PRUNE),
-                            System::currentTimeMillis);
+            Optional<Lease> taken = Lease.take(
+                    repository.store(), Lease.Work.BACKUP, Set.of(Lease.Work.PRUNE), System::currentTimeMillis);
             if (taken.isPresent()) {
                 try (Lease lease = taken.get()) {
                     return run.to(repository, lease, Instant.now());
@@ -205,20 +169,19 @@ public final class Backup extends Subcommand {
 
     private static JsonObject summary(BackupRun.Made made, double seconds) {
         List<CopiedPartition> parts = made.copied().partitions();
-        JsonObject all =
-                new JsonObject()
-                        .put("partitions", parts.size())
-                        .put("frames", parts.stream().mapToLong(CopiedPartition::frames).sum())
-                        .put("bytes", made.manifest().bytes())
-                        .put("seconds", BigDecimal.valueOf(Math.round(seconds * 1_000), 3))
-                        .put(
-                                "snapshots",
-                                parts.stream().filter(part -> part.snapshot().isPresent()).count())
-                        .put("moment", made.manifest().moment())
-                        .put("positions", made.manifest().positions());
-        return made.id().isEmpty()
-                ? all
-                : all.put("id", made.id()).put("added_bytes", made.addedBytes());
+        JsonObject all = new JsonObject()
+                .put("partitions", parts.size())
+                .put("frames", parts.stream().mapToLong(CopiedPartition::frames).sum())
+                .put("bytes", made.manifest().bytes())
+                .put("seconds", BigDecimal.valueOf(Math.round(seconds * 1_000), 3))
+                .put(
+                        "snapshots",
+                        parts.stream()
+                                .filter(part -> part.snapshot().isPresent())
+                                .count())
+                .put("moment", made.manifest().moment())
+                .put("positions", made.manifest().positions());
+        return made.id().isEmpty() ? all : all.put("id", made.id()).put("added_bytes", made.addedBytes());
     }
 
     private void list(Repository repository) throws IOException {
@@ -266,16 +229,14 @@ public final class Backup extends Subcommand {
         }
     }
 
-    private List<String> verify(Repository repository, String one, RepositoryCheck check)
-            throws IOException {
+    private List<String> verify(Repository repository, String one, RepositoryCheck check) throws IOException {
         try {
             StoredBackup backup = repository.open(one);
             List<String> damage = check.damage(backup);
-            print(
-                    new JsonObject()
-                            .put("whole", damage.isEmpty())
-                            .mergeIn(contents(backup.manifest()))
-                            .put("id", one));
+            print(new JsonObject()
+                    .put("whole", damage.isEmpty())
+                    .mergeIn(contents(backup.manifest()))
+                    .put("id", one));
             return damage;
         } catch (VerbFailure unreadable) {
             if (unreadable.code() != ExitCode.UNSOUND) {
@@ -296,9 +257,8 @@ public final class Backup extends Subcommand {
 
     /** Describes {@code problem}, with its class name unless its message is a sentence. */
     static String words(Throwable problem) {
-        boolean isSentence =
-                problem.getClass() == IOException.class
-                        || problem.getClass().getName().startsWith("io.windlass.");
+        boolean isSentence = problem.getClass() == IOException.class
+                || problem.getClass().getName().startsWith("io.windlass.");
         return isSentence ? problem.getMessage() : problem.toString();
     }
 }

@@ -49,10 +49,9 @@ record BackupCheck(Path directory, ProgressBar bar) {
         manifest.files().forEach(file -> expected.add(file.path()));
         Set<String> found;
         try (Stream<Path> all = Files.walk(directory)) {
-            found =
-                    all.filter(path -> !Files.isDirectory(path))
-                            .map(path -> directory.relativize(path).toString())
-                            .collect(Collectors.toCollection(TreeSet::new));
+            found = all.filter(path -> !Files.isDirectory(path))
+                    .map(path -> directory.relativize(path).toString())
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
         for (String path : found) {
             if (!expected.contains(path)) {
@@ -69,12 +68,11 @@ record BackupCheck(Path directory, ProgressBar bar) {
     private void compare(Written expected) throws IOException {
         FileSum.Value sum = sum(directory.resolve(expected.path()));
         if (sum.bytes() != expected.sum().bytes()) {
-            throw notWhole(
-                    expected.path()
-                            + " has "
-                            + sum.bytes()
-                            + " bytes, not "
-                            + expected.sum().bytes());
+            throw notWhole(expected.path()
+                    + " has "
+                    + sum.bytes()
+                    + " bytes, not "
+                    + expected.sum().bytes());
         }
         if (!sum.equals(expected.sum())) {
             throw notWhole(expected.path() + " has a checksum mismatch");

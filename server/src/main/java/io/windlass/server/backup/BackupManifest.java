@@ -39,8 +39,7 @@ import java.util.stream.Collectors;
  * @param files all files but the manifest
  * @param stored the additions for a repository
  */
-record BackupManifest(
-        String moment, String positions, List<Written> files, Optional<Stored> stored) {
+record BackupManifest(String moment, String positions, List<Written> files, Optional<Stored> stored) {
     static final String NAME = Restore.MANIFEST;
     private static final String FORMAT = "windlass-backup ";
     private static final String VERSION = "1";
@@ -61,12 +60,10 @@ record BackupManifest(
     }
 
     /** The manifest of {@code files}, whose partitions have these last events. */
-    static BackupManifest of(
-            long timeNanos, SortedMap<Integer, Long> sequences, List<Written> files) {
-        String positions =
-                sequences.entrySet().stream()
-                        .map(last -> last.getKey() + ":" + last.getValue())
-                        .collect(Collectors.joining(","));
+    static BackupManifest of(long timeNanos, SortedMap<Integer, Long> sequences, List<Written> files) {
+        String positions = sequences.entrySet().stream()
+                .map(last -> last.getKey() + ":" + last.getValue())
+                .collect(Collectors.joining(","));
         return new BackupManifest(Instant.ofEpochSecond(0, timeNanos).toString(), positions, files);
     }
 
@@ -90,20 +87,21 @@ record BackupManifest(
     }
 
     byte[] encode() {
-        StringBuilder text =
-                new StringBuilder(FORMAT + (stored.isEmpty() ? VERSION : STORED_VERSION) + "\n");
+        StringBuilder text = new StringBuilder(FORMAT + (stored.isEmpty() ? VERSION : STORED_VERSION) + "\n");
         text.append("moment ").append(moment).append('\n');
         text.append("positions ").append(positions).append('\n');
         stored.ifPresent(more -> text.append("cluster ").append(more.cluster()).append('\n'));
         for (Written file : files) {
             FileSum.Value sum = file.sum();
-            text.append("file ").append(sum.bytes()).append(' ').append(sum.crc32c()).append(' ');
+            text.append("file ")
+                    .append(sum.bytes())
+                    .append(' ')
+                    .append(sum.crc32c())
+                    .append(' ');
             text.append(sum.sha256()).append(' ').append(file.path()).append('\n');
-            stored.ifPresent(
-                    more ->
-                            more.chunks()
-                                    .get(file.path())
-                                    .forEach(chunk -> text.append(chunk.line()).append('\n')));
+            stored.ifPresent(more -> more.chunks()
+                    .get(file.path())
+                    .forEach(chunk -> text.append(chunk.line()).append('\n')));
         }
         String end = END + crc(text.toString()) + "\n";
         return text.append(end).toString().getBytes(StandardCharsets.US_ASCII);

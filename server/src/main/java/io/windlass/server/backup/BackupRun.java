@@ -56,8 +56,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
         return Restore.cluster(source);
     }
 
-    private DirectoryCopy.Copied copy(CopyTarget target, Optional<EarlierCopy> earlier)
-            throws IOException {
+    private DirectoryCopy.Copied copy(CopyTarget target, Optional<EarlierCopy> earlier) throws IOException {
         try {
             copyOwnFiles(target);
             source.copyLocations(target);
@@ -79,8 +78,7 @@ record BackupRun(BackupSource source, BackupProgress progress) {
                             + " exists already"
                             + (Files.exists(target)
                                     ? ", and nothing is overwritten"
-                                    : ": a backup that still runs, or was interrupted; then"
-                                            + " remove it"));
+                                    : ": a backup that still runs, or was interrupted; then" + " remove it"));
         }
     }
 

@@ -70,13 +70,8 @@ final class BackupSchedule {
         gauge(
                 registry,
                 "windlass.backup.age.seconds",
-                "The age of the newest backup, or the time"
-                        + " without any; 0 on a node that is not in charge",
-                () ->
-                        inChargeSince == 0
-                                ? 0
-                                : (clock.getAsLong() - (newest == 0 ? inChargeSince : newest))
-                                        / 1e3);
+                "The age of the newest backup, or the time" + " without any; 0 on a node that is not in charge",
+                () -> inChargeSince == 0 ? 0 : (clock.getAsLong() - (newest == 0 ? inChargeSince : newest)) / 1e3);
         gauge(
                 registry,
                 "windlass.backup.failing",
@@ -95,8 +90,7 @@ final class BackupSchedule {
                 .register(registry);
     }
 
-    private static void gauge(
-            MeterRegistry registry, String name, String help, Supplier<Number> value) {
+    private static void gauge(MeterRegistry registry, String name, String help, Supplier<Number> value) {
         Gauge.builder(name, value).description(help).register(registry);
     }
 
@@ -117,16 +111,9 @@ final class BackupSchedule {
         try {
             nextLook = makeIfDue(schedule.get(), now);
         } catch (IOException | RuntimeException e) {
-            long pause =
-                    Math.min(
-                            LAST_RETRY_MILLIS,
-                            FIRST_RETRY_MILLIS << Math.min(failuresInARow.get(), 10));
+            long pause = Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(failuresInARow.get(), 10));
             nextLook = clock.getAsLong() + pause;
-            failed(
-                    "the scheduled backup has failed, and is tried again in "
-                            + pause / 1_000
-                            + " s",
-                    e);
+            failed("the scheduled backup has failed, and is tried again in " + pause / 1_000 + " s", e);
         }
     }
 
@@ -137,25 +124,17 @@ final class BackupSchedule {
         String cluster = run.cluster();
         long interval = plan.interval().toMillis();
         // A backup that a wrong clock has dated far ahead must not hold up all others.
-        newest =
-                repository
-                        .newest(
-                                one ->
-                                        one.cluster().equals(cluster)
-                                                && one.time().toEpochMilli() < now + interval)
-                        .map(one -> one.time().toEpochMilli())
-                        .orElse(0L);
+        newest = repository
+                .newest(one -> one.cluster().equals(cluster) && one.time().toEpochMilli() < now + interval)
+                .map(one -> one.time().toEpochMilli())
+                .orElse(0L);
         if (now < newest + interval) {
             failuresInARow.set(0);
             return newest + interval;
         }
         // The last leader may still be at it.
         Optional<Lease> taken =
-                Lease.take(
-                        repository.store(),
-                        Lease.Work.BACKUP,
-                        EnumSet.allOf(Lease.Work.class),
-                        clock);
+                Lease.take(repository.store(), Lease.Work.BACKUP, EnumSet.allOf(Lease.Work.class), clock);
         if (taken.isEmpty()) {
             return now + FIRST_RETRY_MILLIS;
         }

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
  * holds it, the local one if that is up to date. Confined to one thread.
  */
 final class BackupSource implements ReadableDisk {
-    private static final Pattern OF_PARTITION =
-            Pattern.compile("(?:archive/)?partitions/([0-9]+)(?:/.*)?");
+    private static final Pattern OF_PARTITION = Pattern.compile("(?:archive/)?partitions/([0-9]+)(?:/.*)?");
 
     private final FileView files;
     private final ReadableDisk local;
@@ -50,8 +49,7 @@ final class BackupSource implements ReadableDisk {
      *
      * @param peers empty for a node without any
      */
-    static BackupSource of(FileView files, ObjectStores stores, Optional<FileCalls> peers)
-            throws IOException {
+    static BackupSource of(FileView files, ObjectStores stores, Optional<FileCalls> peers) throws IOException {
         BackupSource source = new BackupSource(files, stores);
         if (peers.isPresent()) {
             source.greet(peers.get());
@@ -87,19 +85,16 @@ final class BackupSource implements ReadableDisk {
         for (int partition : partitions(this)) {
             if (GroupKind.having(partition) == GroupKind.LIVE) {
                 String directory = TrailCopy.directory(partition);
-                TrailCopy.copy(
-                        whole(holders.of(partition), directory, TrailCopy.PARTIAL),
-                        directory,
-                        target);
+                TrailCopy.copy(whole(holders.of(partition), directory, TrailCopy.PARTIAL), directory, target);
             }
         }
     }
 
     /** A holder, or another node if that is still fetching the files of a directory. */
-    private ReadableDisk whole(ReadableDisk holder, String directory, String marker)
-            throws IOException {
+    private ReadableDisk whole(ReadableDisk holder, String directory, String marker) throws IOException {
         if (holder.list(directory).contains(marker)) {
-            for (ReadableDisk other : Stream.concat(Stream.of(local), others.stream()).toList()) {
+            for (ReadableDisk other :
+                    Stream.concat(Stream.of(local), others.stream()).toList()) {
                 List<String> names = other.list(directory);
                 if (!names.isEmpty() && !names.contains(marker)) {
                     return other;
@@ -111,12 +106,10 @@ final class BackupSource implements ReadableDisk {
 
     /** Copies the samples of all tenants, from a node that has them all. */
     void copySamples(CopyTarget target) throws IOException {
-        ReadableDisk holder =
-                whole(holders.of(GroupKind.METRICS), SampleCopy.DIRECTORY, SampleCopy.PARTIAL);
-        for (String tenant :
-                holder instanceof RemoteDisk remote
-                        ? remote.directories(SampleCopy.DIRECTORY)
-                        : files.directories(SampleCopy.DIRECTORY)) {
+        ReadableDisk holder = whole(holders.of(GroupKind.METRICS), SampleCopy.DIRECTORY, SampleCopy.PARTIAL);
+        for (String tenant : holder instanceof RemoteDisk remote
+                ? remote.directories(SampleCopy.DIRECTORY)
+                : files.directories(SampleCopy.DIRECTORY)) {
             SampleCopy.copy(holder, tenant, target);
         }
     }
@@ -128,7 +121,9 @@ final class BackupSource implements ReadableDisk {
 
     @Override
     public Optional<byte[]> read(String path) throws IOException {
-        return path.equals(GroupCounts.FILE) ? Optional.of(groups) : diskOf(path).read(path);
+        return path.equals(GroupCounts.FILE)
+                ? Optional.of(groups)
+                : diskOf(path).read(path);
     }
 
     @Override
@@ -156,8 +151,10 @@ final class BackupSource implements ReadableDisk {
     private void readGroups() throws IOException {
         StringBuilder all = new StringBuilder(groupsOf(local));
         for (RemoteDisk other : others) {
-            for (String line :
-                    groupsOf(other).lines().filter(one -> one.matches("\\w+=.*")).toList()) {
+            for (String line : groupsOf(other)
+                    .lines()
+                    .filter(one -> one.matches("\\w+=.*"))
+                    .toList()) {
                 String name = line.substring(0, line.indexOf('=') + 1);
                 if (all.toString().lines().noneMatch(known -> known.startsWith(name))) {
                     all.append(line).append('\n');

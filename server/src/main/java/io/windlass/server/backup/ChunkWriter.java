@@ -49,7 +49,8 @@ final class ChunkWriter implements CopyTarget {
             flush();
             openPath = path;
             chunks.putIfAbsent(path, new ArrayList<>());
-            long before = sums.computeIfAbsent(path, any -> new FileSum()).value().bytes();
+            long before =
+                    sums.computeIfAbsent(path, any -> new FileSum()).value().bytes();
             pending.limit(CHUNK_BYTES - (int) (before % CHUNK_BYTES));
         }
         sums.get(path).add(content.duplicate());
@@ -76,11 +77,9 @@ final class ChunkWriter implements CopyTarget {
     /** The files so far, in order of path. */
     List<Written> written() {
         return chunks.keySet().stream()
-                .map(
-                        path ->
-                                adopted.containsKey(path)
-                                        ? adopted.get(path)
-                                        : new Written(path, sums.get(path).value()))
+                .map(path -> adopted.containsKey(path)
+                        ? adopted.get(path)
+                        : new Written(path, sums.get(path).value()))
                 .toList();
     }
 
@@ -92,12 +91,11 @@ final class ChunkWriter implements CopyTarget {
     /** Writes the last chunk and then the manifest, with which the backup exists. */
     BackupManifest publish(String id, String cluster, BackupManifest plain) throws IOException {
         flush();
-        BackupManifest manifest =
-                new BackupManifest(
-                        plain.moment(),
-                        plain.positions(),
-                        plain.files(),
-                        Optional.of(new BackupManifest.Stored(cluster, chunks)));
+        BackupManifest manifest = new BackupManifest(
+                plain.moment(),
+                plain.positions(),
+                plain.files(),
+                Optional.of(new BackupManifest.Stored(cluster, chunks)));
         lease.check();
         repository.publish(id, manifest);
         try {

@@ -69,10 +69,7 @@ final class Holders implements CatchUp {
             }
         }
         if (!reaches(own, partition, committed, PATIENCE)) {
-            throw new IOException(
-                    "the replica of partition "
-                            + partition
-                            + " has fallen behind the others: try again");
+            throw new IOException("the replica of partition " + partition + " has fallen behind the others: try again");
         }
     }
 
@@ -94,20 +91,17 @@ final class Holders implements CatchUp {
             }
         }
         if (holding.isEmpty() && !silent.isEmpty()) {
-            throw new IOException(
-                    "no node that answers holds partition "
-                            + partition
-                            + "; these do not answer: "
-                            + String.join(", ", silent));
+            throw new IOException("no node that answers holds partition "
+                    + partition
+                    + "; these do not answer: "
+                    + String.join(", ", silent));
         }
-        boolean isLocal =
-                holding.contains(local) && reaches(local, partition, newest, LOCAL_PATIENCE);
+        boolean isLocal = holding.contains(local) && reaches(local, partition, newest, LOCAL_PATIENCE);
         holders.put(partition, holding);
         chosen.put(partition, isLocal ? local : best);
     }
 
-    private static boolean reaches(ReadableDisk disk, int partition, long index, Duration patience)
-            throws IOException {
+    private static boolean reaches(ReadableDisk disk, int partition, long index, Duration patience) throws IOException {
         long since = System.nanoTime();
         while (index > 0 && hint(disk, partition) < index) {
             if (System.nanoTime() - since > patience.toNanos()) {

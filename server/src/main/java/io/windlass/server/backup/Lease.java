@@ -60,21 +60,15 @@ final class Lease implements Closeable {
      *
      * @param clock milliseconds; it goes on while the process or its machine is suspended
      */
-    static Optional<Lease> take(
-            ObjectStore store, Work work, Set<Work> yieldsTo, LongSupplier clock)
+    static Optional<Lease> take(ObjectStore store, Work work, Set<Work> yieldsTo, LongSupplier clock)
             throws IOException {
         Lease lease = new Lease(store, work, clock);
         lease.renewedMillis = clock.getAsLong();
         store.put(lease.key, new byte[] {'\n'});
         boolean isFree = false;
         try {
-            isFree =
-                    lease.others().stream()
-                            .noneMatch(
-                                    other ->
-                                            yieldsTo.stream()
-                                                    .anyMatch(
-                                                            one -> other.startsWith(one.prefix())));
+            isFree = lease.others().stream()
+                    .noneMatch(other -> yieldsTo.stream().anyMatch(one -> other.startsWith(one.prefix())));
         } finally {
             if (!isFree) {
                 lease.close();
@@ -84,8 +78,7 @@ final class Lease implements Closeable {
             return Optional.empty();
         }
         var unused =
-                lease.thread.scheduleAtFixedRate(
-                        lease::renew, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
+                lease.thread.scheduleAtFixedRate(lease::renew, RENEWAL_MILLIS, RENEWAL_MILLIS, TimeUnit.MILLISECONDS);
         return Optional.of(lease);
     }
 
@@ -93,9 +86,7 @@ final class Lease implements Closeable {
     void check() throws IOException {
         if (!isValid()) {
             throw new IOException(
-                    "the lock in "
-                            + store.place()
-                            + " was not renewed in time: the store or this machine stood still");
+                    "the lock in " + store.place() + " was not renewed in time: the store or this machine stood still");
         }
     }
 
@@ -113,23 +104,17 @@ final class Lease implements Closeable {
     /** The keys of the live leases of others; deletes the stale ones. */
     private List<String> others() throws IOException {
         List<ObjectStore.Listed> all = store.list(FOLDER);
-        long now =
-                all.stream()
-                        .filter(one -> one.key().equals(key))
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                store.place()
-                                                        + " does not list what was just"
-                                                        + " written, which backups need"))
-                        .modifiedMillis();
+        long now = all.stream()
+                .filter(one -> one.key().equals(key))
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        store.place() + " does not list what was just" + " written, which backups need"))
+                .modifiedMillis();
         List<String> live = new ArrayList<>();
         for (ObjectStore.Listed other : all) {
             if (now - other.modifiedMillis() <= STALE_MILLIS) {
                 live.add(other.key());
-            } else if (Stream.of(Work.values())
-                    .anyMatch(one -> other.key().startsWith(one.prefix()))) {
+            } else if (Stream.of(Work.values()).anyMatch(one -> other.key().startsWith(one.prefix()))) {
                 store.delete(other.key());
             }
         }

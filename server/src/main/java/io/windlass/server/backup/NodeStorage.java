@@ -37,17 +37,12 @@ public final class NodeStorage {
     private final Optional<PeerFiles> peers;
     private final ArchiveMover mover;
     private final BackupSchedule schedule;
-    private final ScheduledExecutorService threads =
-            Executors.newScheduledThreadPool(2, Daemons.named("storage"));
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("storage"));
 
     /**
      * @param isInCharge whether this node makes the cluster's scheduled backups now; any thread
      */
-    public NodeStorage(
-            NodeConfig config,
-            FileDisk local,
-            Optional<PeerNetwork> network,
-            BooleanSupplier isInCharge) {
+    public NodeStorage(NodeConfig config, FileDisk local, Optional<PeerNetwork> network, BooleanSupplier isInCharge) {
         StoreConfig store = config.store();
         this.config = config;
         this.files = new FileView(local.root().toAbsolutePath().normalize());
@@ -57,22 +52,18 @@ public final class NodeStorage {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.peers =
-                network.map(
-                        others ->
-                                new PeerFiles(
-                                        others.link(PeerLink.FILES.number()),
-                                        () -> List.copyOf(others.data().keySet()),
-                                        files,
-                                        disk.waiting()));
+        this.peers = network.map(others -> new PeerFiles(
+                others.link(PeerLink.FILES.number()),
+                () -> List.copyOf(others.data().keySet()),
+                files,
+                disk.waiting()));
         this.mover = new ArchiveMover(config, disk);
-        this.schedule =
-                new BackupSchedule(
-                        store.schedule(),
-                        store.stores(),
-                        () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls)),
-                        isInCharge,
-                        System::currentTimeMillis);
+        this.schedule = new BackupSchedule(
+                store.schedule(),
+                store.stores(),
+                () -> BackupSource.of(files, store.stores(), peers.map(calls -> calls)),
+                isInCharge,
+                System::currentTimeMillis);
     }
 
     /** The data directory as partitions use it. */

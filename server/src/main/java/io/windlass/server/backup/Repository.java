@@ -29,12 +29,10 @@ record Repository(ObjectStore store) {
     static final String CHUNKS = "chunks";
     private static final String BACKUPS = "backups";
     private static final String ENDING = ".manifest";
-    private static final Pattern MANIFEST =
-            Pattern.compile("backups/([0-9]{8}T[0-9]{9}Z-[0-9a-f]{4})\\.manifest");
+    private static final Pattern MANIFEST = Pattern.compile("backups/([0-9]{8}T[0-9]{9}Z-[0-9a-f]{4})\\.manifest");
 
     /** A chunk, or the draft of one that a crash has left in a directory. */
-    private static final Pattern CHUNK =
-            Pattern.compile("chunks/([0-9a-f]{64})(\\.[0-9]+\\.draft)?");
+    private static final Pattern CHUNK = Pattern.compile("chunks/([0-9a-f]{64})(\\.[0-9]+\\.draft)?");
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'").withZone(ZoneOffset.UTC);
@@ -42,8 +40,7 @@ record Repository(ObjectStore store) {
     /** Whether a place is a repository, and not a single backup or nothing yet. */
     static boolean isAt(String place) {
         return StorePlaces.isBucket(place)
-                || Stream.of(CHUNKS, BACKUPS, "locks")
-                        .anyMatch(name -> Files.isDirectory(Path.of(place, name)));
+                || Stream.of(CHUNKS, BACKUPS, "locks").anyMatch(name -> Files.isDirectory(Path.of(place, name)));
     }
 
     /** An id for a backup that begins now. Ids sort by their times. */
@@ -57,9 +54,7 @@ record Repository(ObjectStore store) {
 
     /** A short form of a chunk's hash, for sets of all chunks. */
     static UUID mark(String sha256) {
-        return new UUID(
-                HexFormat.fromHexDigitsToLong(sha256, 0, 16),
-                HexFormat.fromHexDigitsToLong(sha256, 16, 32));
+        return new UUID(HexFormat.fromHexDigitsToLong(sha256, 0, 16), HexFormat.fromHexDigitsToLong(sha256, 16, 32));
     }
 
     /** The ids of the complete backups, the newest first. */
@@ -86,8 +81,7 @@ record Repository(ObjectStore store) {
             }
             return new StoredBackup(store, id, manifest);
         } catch (VerbFailure damage) {
-            throw new VerbFailure(
-                    ExitCode.UNSOUND, "backup " + id + " is damaged: " + damage.getMessage());
+            throw new VerbFailure(ExitCode.UNSOUND, "backup " + id + " is damaged: " + damage.getMessage());
         }
     }
 
@@ -109,14 +103,12 @@ record Repository(ObjectStore store) {
     /** The marks of the chunks that are there. */
     Set<UUID> marks() throws IOException {
         Set<UUID> marks = new HashSet<>();
-        store.list(
-                CHUNKS,
-                object -> {
-                    Matcher name = CHUNK.matcher(object.key());
-                    if (name.matches() && name.group(2) == null) {
-                        marks.add(mark(name.group(1)));
-                    }
-                });
+        store.list(CHUNKS, object -> {
+            Matcher name = CHUNK.matcher(object.key());
+            if (name.matches() && name.group(2) == null) {
+                marks.add(mark(name.group(1)));
+            }
+        });
         return marks;
     }
 
@@ -162,29 +154,22 @@ record Repository(ObjectStore store) {
      * @return false if others write to the repository, so that this is left for the next time
      */
     boolean sweep(LongSupplier clock) throws IOException {
-        Optional<Lease> taken =
-                Lease.take(store, Lease.Work.PRUNE, Set.of(Lease.Work.values()), clock);
+        Optional<Lease> taken = Lease.take(store, Lease.Work.PRUNE, Set.of(Lease.Work.values()), clock);
         if (taken.isEmpty()) {
             return false;
         }
         try (Lease lease = taken.get()) {
             Set<UUID> needed = new HashSet<>();
             for (String id : ids()) {
-                open(id).chunks()
-                        .values()
-                        .forEach(file -> file.forEach(chunk -> needed.add(mark(chunk.sha256()))));
+                open(id).chunks().values().forEach(file -> file.forEach(chunk -> needed.add(mark(chunk.sha256()))));
             }
             List<String> unused = new ArrayList<>();
-            store.list(
-                    CHUNKS,
-                    object -> {
-                        Matcher name = CHUNK.matcher(object.key());
-                        if (name.matches()
-                                && (name.group(2) != null
-                                        || !needed.contains(mark(name.group(1))))) {
-                            unused.add(object.key());
-                        }
-                    });
+            store.list(CHUNKS, object -> {
+                Matcher name = CHUNK.matcher(object.key());
+                if (name.matches() && (name.group(2) != null || !needed.contains(mark(name.group(1))))) {
+                    unused.add(object.key());
+                }
+            });
             for (String key : unused) {
                 lease.check();
                 store.delete(key);
@@ -203,7 +188,6 @@ record Repository(ObjectStore store) {
 
     private VerbFailure unknown(String id) {
         return new VerbFailure(
-                ExitCode.USAGE,
-                store.place() + " has no backup " + id + ": windlass backup --list shows them");
+                ExitCode.USAGE, store.place() + " has no backup " + id + ": windlass backup --list shows them");
     }
 }

@@ -33,13 +33,7 @@ final class RepositoryCheck {
                         sound.add(Repository.mark(chunk.sha256()));
                     }
                 } catch (DamagedObjectException damage) {
-                    found.add(
-                            "backup "
-                                    + backup.id()
-                                    + " is damaged in "
-                                    + file.path()
-                                    + ": "
-                                    + damage.getMessage());
+                    found.add("backup " + backup.id() + " is damaged in " + file.path() + ": " + damage.getMessage());
                 }
                 done += chunk.bytes();
                 bar.show("verify " + backup.id(), done, all);

@@ -37,32 +37,28 @@ public final class RestoreCommand extends Subcommand {
             names = "--from",
             required = true,
             paramLabel = "PLACE",
-            description =
-                    "the directory of a backup, or a repository: a directory or s3://bucket/prefix")
+            description = "the directory of a backup, or a repository: a directory or s3://bucket/prefix")
     private String from;
 
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description =
-                    "the backup of a repository; by default the newest, or the first after --time")
+            description = "the backup of a repository; by default the newest, or the first after --time")
     private Optional<String> id = Optional.empty();
 
     @Option(
             names = "--time",
             paramLabel = "TIME",
-            description =
-                    "wallet, payments, hotels, keys and webhooks"
-                            + " as of a time like 2026-11-22T09:00:00Z")
+            description = "wallet, payments, hotels, keys and webhooks" + " as of a time like 2026-11-22T09:00:00Z")
     private Optional<String> time = Optional.empty();
 
-    @Mixin private DataOptions data;
+    @Mixin
+    private DataOptions data;
 
     @Override
     protected void run() throws IOException {
         String place = StorePlaces.normal("--from", from);
-        Optional<Instant> until =
-                time.isPresent() ? Optional.of(parse(time.get())) : Optional.empty();
+        Optional<Instant> until = time.isPresent() ? Optional.of(parse(time.get())) : Optional.empty();
         Path directory = data.directory(terminal());
         if (!StorePlaces.isBucket(place) && directory.startsWith(place)) {
             throw usage(directory + " is inside of the backup " + place);
@@ -71,14 +67,11 @@ public final class RestoreCommand extends Subcommand {
             print(
                     Repository.isAt(place)
                             ? fromRepository(
-                                    new Repository(data.stores(terminal()).at(place)),
-                                    until,
-                                    target)
+                                    new Repository(data.stores(terminal()).at(place)), until, target)
                             : fromDirectory(Path.of(place), until, target));
         } catch (DamagedObjectException | DamagedLogException damage) {
             throw new VerbFailure(
-                    ExitCode.UNSOUND,
-                    "the backup is damaged, nothing was restored: " + damage.getMessage());
+                    ExitCode.UNSOUND, "the backup is damaged, nothing was restored: " + damage.getMessage());
         }
     }
 
@@ -94,15 +87,11 @@ public final class RestoreCommand extends Subcommand {
         try {
             return NewDirectory.fill(directory);
         } catch (FileAlreadyExistsException e) {
-            throw usage(
-                    e.getFile()
-                            + " exists, and nothing is overwritten:"
-                            + " name an empty directory with --data");
+            throw usage(e.getFile() + " exists, and nothing is overwritten:" + " name an empty directory with --data");
         }
     }
 
-    private JsonObject fromDirectory(Path place, Optional<Instant> until, NewDirectory target)
-            throws IOException {
+    private JsonObject fromDirectory(Path place, Optional<Instant> until, NewDirectory target) throws IOException {
         if (id.isPresent()) {
             throw usage(place + " is no repository of backups, so --id does not apply");
         }
@@ -111,11 +100,9 @@ public final class RestoreCommand extends Subcommand {
         return new RestoreRun(manifest, new FileView(place), bar()).into(target, until);
     }
 
-    private JsonObject fromRepository(
-            Repository repository, Optional<Instant> until, NewDirectory target)
+    private JsonObject fromRepository(Repository repository, Optional<Instant> until, NewDirectory target)
             throws IOException {
-        StoredBackup backup =
-                repository.open(id.isPresent() ? id.get() : choose(repository, until));
+        StoredBackup backup = repository.open(id.isPresent() ? id.get() : choose(repository, until));
         refuseIfAfter(until, end(backup));
         return new RestoreRun(backup.manifest(), backup, bar())
                 .into(target, until)
@@ -123,8 +110,7 @@ public final class RestoreCommand extends Subcommand {
     }
 
     /** A restored cluster has another history than its origin, so only the user can choose. */
-    private static String choose(Repository repository, Optional<Instant> until)
-            throws IOException {
+    private static String choose(Repository repository, Optional<Instant> until) throws IOException {
         String place = repository.store().place();
         List<String> ids = repository.ids();
         if (ids.isEmpty()) {
@@ -137,8 +123,7 @@ public final class RestoreCommand extends Subcommand {
             try {
                 backup = repository.open(one);
             } catch (VerbFailure damage) {
-                throw new VerbFailure(
-                        damage.code(), damage.getMessage() + "; name another one with --id");
+                throw new VerbFailure(damage.code(), damage.getMessage() + "; name another one with --id");
             }
             clusters.add(backup.cluster());
             if (until.isPresent() && !end(backup).isBefore(until.get())) {
@@ -146,26 +131,23 @@ public final class RestoreCommand extends Subcommand {
             }
         }
         if (clusters.size() > 1) {
-            throw usage(
-                    place
-                            + " has backups of "
-                            + clusters.size()
-                            + " clusters: name one with --id, from windlass backup --list");
+            throw usage(place
+                    + " has backups of "
+                    + clusters.size()
+                    + " clusters: name one with --id, from windlass backup --list");
         }
         return chosen;
     }
 
     /** The time up to which a backup has all events. */
     private static Instant end(StoredBackup backup) {
-        return Collections.max(List.of(backup.time(), Instant.parse(backup.manifest().moment())));
+        return Collections.max(
+                List.of(backup.time(), Instant.parse(backup.manifest().moment())));
     }
 
     private static void refuseIfAfter(Optional<Instant> until, Instant end) throws VerbFailure {
         if (until.isPresent() && until.get().isAfter(end)) {
-            throw usage(
-                    "the backup ends at "
-                            + end
-                            + ", before --time: leave that out to get all of it");
+            throw usage("the backup ends at " + end + ", before --time: leave that out to get all of it");
         }
     }
 }

@@ -36,10 +36,9 @@ record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar)
     /** Fills and publishes {@code target}, and returns the summary. */
     JsonObject into(NewDirectory target, Optional<Instant> until) throws IOException {
         SortedMap<Integer, Long> sequences = manifest.sequences();
-        List<Moment> shortened =
-                cut(until).stream()
-                        .filter(last -> last.sequence() < sequences.get(last.partition()))
-                        .toList();
+        List<Moment> shortened = cut(until).stream()
+                .filter(last -> last.sequence() < sequences.get(last.partition()))
+                .toList();
         copyWhole(shortened, target);
         long dropped = 0;
         for (Moment last : shortened) {
@@ -61,42 +60,35 @@ record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar)
     }
 
     private List<Moment> cut(Optional<Instant> until) throws IOException {
-        List<Integer> money =
-                BackupSource.partitions(backup).stream()
-                        .filter(partition -> GroupKind.having(partition) == GroupKind.MONEY)
-                        .toList();
+        List<Integer> money = BackupSource.partitions(backup).stream()
+                .filter(partition -> GroupKind.having(partition) == GroupKind.MONEY)
+                .toList();
         if (money.size() == 1 && until.isEmpty()) {
             return List.of();
         }
-        List<Moment> cut =
-                new ConsistentCut(
-                                backup,
-                                money.stream().map(PartitionFiles::log).toList(),
-                                ReplayedFeatures.of(backup).get(money.get(0)),
-                                (partition, frames, of) ->
-                                        bar.show("replay " + partition, frames, of))
-                        .upTo(until.map(RestoreRun::nanos).orElse(Long.MAX_VALUE));
+        List<Moment> cut = new ConsistentCut(
+                        backup,
+                        money.stream().map(PartitionFiles::log).toList(),
+                        ReplayedFeatures.of(backup).get(money.get(0)),
+                        (partition, frames, of) -> bar.show("replay " + partition, frames, of))
+                .upTo(until.map(RestoreRun::nanos).orElse(Long.MAX_VALUE));
         for (Moment last : cut) {
             if (last.sequence() == 0 && manifest.sequences().get(last.partition()) > 0) {
                 throw new VerbFailure(
                         ExitCode.USAGE,
-                        "no event of partition "
-                                + last.partition()
-                                + " is that old: name a later --time");
+                        "no event of partition " + last.partition() + " is that old: name a later --time");
             }
         }
         return cut;
     }
 
     private void copyWhole(List<Moment> shortened, NewDirectory target) throws IOException {
-        List<String> left =
-                shortened.stream()
-                        .map(last -> PartitionFiles.log(last.partition()).directory() + "/")
-                        .toList();
-        List<Written> files =
-                manifest.files().stream()
-                        .filter(file -> left.stream().noneMatch(file.path()::startsWith))
-                        .toList();
+        List<String> left = shortened.stream()
+                .map(last -> PartitionFiles.log(last.partition()).directory() + "/")
+                .toList();
+        List<Written> files = manifest.files().stream()
+                .filter(file -> left.stream().noneMatch(file.path()::startsWith))
+                .toList();
         long all = files.stream().mapToLong(file -> file.sum().bytes()).sum();
         long done = 0;
         ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
@@ -116,6 +108,8 @@ record RestoreRun(BackupManifest manifest, ReadableDisk backup, ProgressBar bar)
     }
 
     private static long nanos(Instant time) {
-        return time.isBefore(Instant.EPOCH) ? 0 : Duration.between(Instant.EPOCH, time).toNanos();
+        return time.isBefore(Instant.EPOCH)
+                ? 0
+                : Duration.between(Instant.EPOCH, time).toNanos();
     }
 }

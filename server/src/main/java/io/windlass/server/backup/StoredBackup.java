@@ -41,9 +41,7 @@ record StoredBackup(ObjectStore store, String id, BackupManifest manifest) imple
 
     @Override
     public Optional<byte[]> read(String path) throws IOException {
-        return chunks().containsKey(path)
-                ? Optional.of(ChunkedFile.whole(reader(path)))
-                : Optional.empty();
+        return chunks().containsKey(path) ? Optional.of(ChunkedFile.whole(reader(path))) : Optional.empty();
     }
 
     @Override

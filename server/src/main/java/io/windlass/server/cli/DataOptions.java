@@ -41,10 +41,9 @@ public final class DataOptions {
     /** The absolute data directory. */
     public Path directory(Terminal terminal) {
         // A user who names the directory need not be allowed to read the settings.
-        Optional<Path> variable =
-                terminal.variable(Setting.DATA_DIR.variable())
-                        .filter(any -> assignments.isEmpty())
-                        .map(Path::of);
+        Optional<Path> variable = terminal.variable(Setting.DATA_DIR.variable())
+                .filter(any -> assignments.isEmpty())
+                .map(Path::of);
         return data.or(() -> variable)
                 .orElseGet(() -> Path.of(settings(terminal).text(Setting.DATA_DIR)))
                 .toAbsolutePath()

@@ -13,10 +13,7 @@ import picocli.CommandLine.ScopeType;
  * IOException}, with 2 by a {@code SettingsException}, and with any code by a {@link VerbFailure}.
  */
 public abstract class Subcommand implements Callable<Integer> {
-    @Option(
-            names = "--json",
-            scope = ScopeType.INHERIT,
-            description = "print results as JSON, an object in each line")
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "print results as JSON, an object in each line")
     private boolean isJson;
 
     private Terminal terminal;

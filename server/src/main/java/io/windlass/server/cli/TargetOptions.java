@@ -27,16 +27,11 @@ public final class TargetOptions {
             names = "--target",
             paramLabel = "ADDRESS",
             scope = ScopeType.INHERIT,
-            description =
-                    "the node, as host:port or https://host:port (WINDLASS_TARGET); by default"
-                            + " the one of this machine's settings")
+            description = "the node, as host:port or https://host:port (WINDLASS_TARGET); by default"
+                    + " the one of this machine's settings")
     private Optional<String> target = Optional.empty();
 
-    @Option(
-            names = "--key",
-            paramLabel = "KEY",
-            scope = ScopeType.INHERIT,
-            description = "an API key (WINDLASS_KEY)")
+    @Option(names = "--key", paramLabel = "KEY", scope = ScopeType.INHERIT, description = "an API key (WINDLASS_KEY)")
     private Optional<String> key = Optional.empty();
 
     @Option(
@@ -57,8 +52,7 @@ public final class TargetOptions {
             names = "--settings",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description =
-                    "the settings that have the node's address, in place of conf/windlass.yaml")
+            description = "the settings that have the node's address, in place of conf/windlass.yaml")
     private Optional<Path> file = Optional.empty();
 
     /** Whether the command line itself names the node. */
@@ -78,8 +72,7 @@ public final class TargetOptions {
         return connect(terminal, address, "", Optional.empty());
     }
 
-    private static NodeApi connect(Terminal terminal, URI node, String key, Optional<Path> trusted)
-            throws IOException {
+    private static NodeApi connect(Terminal terminal, URI node, String key, Optional<Path> trusted) throws IOException {
         FileSystemOptions noCache = new FileSystemOptions().setClassPathResolvingEnabled(false);
         Vertx vertx = Vertx.vertx(new VertxOptions().setFileSystemOptions(noCache));
         terminal.atEnd(vertx::close);
@@ -87,9 +80,7 @@ public final class TargetOptions {
     }
 
     URI address(Terminal terminal) throws VerbFailure {
-        String text =
-                target.or(() -> terminal.variable("WINDLASS_TARGET"))
-                        .orElseGet(() -> local(terminal));
+        String text = target.or(() -> terminal.variable("WINDLASS_TARGET")).orElseGet(() -> local(terminal));
         String wrong = "--target is host:port or https://host:port";
         try {
             URI address = new URI(text.contains("://") ? text : "http://" + text);
@@ -128,12 +119,11 @@ public final class TargetOptions {
 
     String key(Terminal terminal) throws VerbFailure {
         Optional<Path> fileOfVariable = terminal.variable("WINDLASS_KEY_FILE").map(Path::of);
-        String text =
-                key.or(() -> keyFile.map(file -> ValueFile.read("--key-file", file)))
-                        .or(() -> terminal.variable("WINDLASS_KEY"))
-                        .or(() -> fileOfVariable.map(one -> ValueFile.read("the key file", one)))
-                        .orElse("")
-                        .strip();
+        String text = key.or(() -> keyFile.map(file -> ValueFile.read("--key-file", file)))
+                .or(() -> terminal.variable("WINDLASS_KEY"))
+                .or(() -> fileOfVariable.map(one -> ValueFile.read("the key file", one)))
+                .orElse("")
+                .strip();
         if (!text.matches("[!-~]*")) {
             throw new VerbFailure(ExitCode.USAGE, "an API key is one word, such as windlass_...");
         }

@@ -42,8 +42,7 @@ public final class VerbRunner {
         return end(verb, ExitCode.USAGE, problem.getMessage() + "; " + help + " shows the usage");
     }
 
-    private static int failed(Exception problem, CommandLine verb, ParseResult parsed)
-            throws Exception {
+    private static int failed(Exception problem, CommandLine verb, ParseResult parsed) throws Exception {
         Exception cause = problem instanceof UncheckedIOException io ? io.getCause() : problem;
         if (cause instanceof VerbFailure failure) {
             return end(verb, failure.code(), failure.getMessage());

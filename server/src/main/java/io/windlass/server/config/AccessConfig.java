@@ -18,40 +18,31 @@ import java.util.stream.Stream;
  * @param egress the way to other programs
  */
 public record AccessConfig(Optional<JwtSettings> jwt, boolean isLegacy, EgressSettings egress) {
-    static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal)
-            throws IOException {
-        boolean isLegacy =
-                switch (settings.text(Setting.ACCESS_LEGACY)) {
-                    case "auto" -> counts.hasNoOwner();
-                    // YAML reads a bare off as false.
-                    case "off", "false" -> false;
-                    default -> throw new SettingsException("access.legacy is auto or off");
-                };
+    static AccessConfig of(Settings settings, GroupCounts counts, boolean isLocal) throws IOException {
+        boolean isLegacy = switch (settings.text(Setting.ACCESS_LEGACY)) {
+            case "auto" -> counts.hasNoOwner();
+            // YAML reads a bare off as false.
+            case "off", "false" -> false;
+            default -> throw new SettingsException("access.legacy is auto or off");
+        };
         return new AccessConfig(jwt(settings), isLegacy, OutboundConfig.of(settings, isLocal));
     }
 
     private static Optional<JwtSettings> jwt(Settings settings) {
-        List<String> needed =
-                Stream.of(Setting.JWT_KEYS, Setting.JWT_ISSUER, Setting.JWT_AUDIENCE)
-                        .map(settings::text)
-                        .toList();
+        List<String> needed = Stream.of(Setting.JWT_KEYS, Setting.JWT_ISSUER, Setting.JWT_AUDIENCE)
+                .map(settings::text)
+                .toList();
         if (needed.stream().allMatch(String::isEmpty)) {
             return Optional.empty();
         }
         if (needed.contains("")) {
-            throw new SettingsException(
-                    "jwt.keys, jwt.issuer and jwt.audience go together: without the last two,"
-                            + " tokens for other applications would be valid");
+            throw new SettingsException("jwt.keys, jwt.issuer and jwt.audience go together: without the last two,"
+                    + " tokens for other applications would be valid");
         }
         try {
             int tenant = Integer.parseUnsignedInt(settings.text(Setting.JWT_TENANT));
-            return Optional.of(
-                    new JwtSettings(
-                            needed.get(0),
-                            needed.get(1),
-                            needed.get(2),
-                            settings.text(Setting.JWT_CLAIM),
-                            tenant));
+            return Optional.of(new JwtSettings(
+                    needed.get(0), needed.get(1), needed.get(2), settings.text(Setting.JWT_CLAIM), tenant));
         } catch (NumberFormatException e) {
             throw new SettingsException("jwt.tenant is a number below 2^32");
         }

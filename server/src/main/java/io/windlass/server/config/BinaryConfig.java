@@ -19,16 +19,13 @@ public record BinaryConfig(BinarySettings settings) {
 
     static BinaryConfig of(Settings settings, HttpSettings http) {
         HttpTimes times = http.times();
-        return new BinaryConfig(
-                new BinarySettings(
-                        new Address(
-                                http.address().host(),
-                                settings.number(Setting.BINARY_PORT, 0, 65_535)),
-                        http.tls(),
-                        http.sizes().body(),
-                        settings.number(Setting.BINARY_CREDIT, 1, CREDIT_MAX),
-                        http.sizes().bounds(),
-                        new BinaryTimes(times.header(), times.body(), times.idle())));
+        return new BinaryConfig(new BinarySettings(
+                new Address(http.address().host(), settings.number(Setting.BINARY_PORT, 0, 65_535)),
+                http.tls(),
+                http.sizes().body(),
+                settings.number(Setting.BINARY_CREDIT, 1, CREDIT_MAX),
+                http.sizes().bounds(),
+                new BinaryTimes(times.header(), times.body(), times.idle())));
     }
 
     /** Writes its limits for {@code GET /v1/info}. */

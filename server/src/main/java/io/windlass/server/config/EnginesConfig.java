@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
 
 /** Reads the settings of the external Kafka and Redis. */
 final class EnginesConfig {
-    private static final Pattern BROKERS =
-            Pattern.compile("([^,]*:\\d+)?\\s*(,([^,]*:\\d+)?\\s*)*");
+    private static final Pattern BROKERS = Pattern.compile("([^,]*:\\d+)?\\s*(,([^,]*:\\d+)?\\s*)*");
     private static final Pattern REDIS = Pattern.compile("(redis|rediss|unix)://.+");
 
     private EnginesConfig() {}
@@ -30,30 +29,24 @@ final class EnginesConfig {
             return Optional.empty();
         }
         if (!BROKERS.matcher(servers).matches()) {
-            throw new SettingsException(
-                    "kafka.servers is host:port, or several with commas: " + servers);
+            throw new SettingsException("kafka.servers is host:port, or several with commas: " + servers);
         }
-        return Optional.of(
-                new KafkaSettings(
-                        servers,
-                        settings.text(Setting.KAFKA_TOPIC),
-                        properties(settings.text(Setting.KAFKA_PROPERTIES))));
+        return Optional.of(new KafkaSettings(
+                servers, settings.text(Setting.KAFKA_TOPIC), properties(settings.text(Setting.KAFKA_PROPERTIES))));
     }
 
     private static Map<String, String> properties(String file) {
         Properties properties = new Properties();
         try {
             if (!file.isEmpty()) {
-                properties.load(
-                        new StringReader(Files.readString(Path.of(file)).replace("\uFEFF", "")));
+                properties.load(new StringReader(Files.readString(Path.of(file)).replace("\uFEFF", "")));
             }
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException("cannot read kafka.properties " + file + ": " + e);
         }
         return properties.stringPropertyNames().stream()
-                .collect(
-                        Collectors.toUnmodifiableMap(
-                                name -> name, name -> properties.getProperty(name).strip()));
+                .collect(Collectors.toUnmodifiableMap(
+                        name -> name, name -> properties.getProperty(name).strip()));
     }
 
     /** The topic of the wallet's events; empty without {@code wallet.topic}. */
@@ -65,8 +58,7 @@ final class EnginesConfig {
     static Optional<KafkaSettings> topic(Settings settings, Setting setting) {
         String topic = settings.text(setting);
         if (!topic.isEmpty() && settings.text(Setting.KAFKA_SERVERS).isEmpty()) {
-            throw new SettingsException(
-                    setting.key() + " is a topic of Kafka: set kafka.servers as well");
+            throw new SettingsException(setting.key() + " is a topic of Kafka: set kafka.servers as well");
         }
         return kafka(settings).filter(any -> !topic.isEmpty()).map(any -> any.withTopic(topic));
     }
@@ -79,13 +71,9 @@ final class EnginesConfig {
         }
         if (!REDIS.matcher(server).matches()) {
             throw new SettingsException(
-                    "redis.server begins with redis://, rediss:// or unix://, as in"
-                            + " redis://127.0.0.1:6379");
+                    "redis.server begins with redis://, rediss:// or unix://, as in" + " redis://127.0.0.1:6379");
         }
         return Optional.of(
-                new RedisSettings(
-                        server,
-                        settings.text(Setting.REDIS_PREFIX),
-                        OutboundConfig.trust(settings)));
+                new RedisSettings(server, settings.text(Setting.REDIS_PREFIX), OutboundConfig.trust(settings)));
     }
 }

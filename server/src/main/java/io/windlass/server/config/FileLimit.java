@@ -20,8 +20,7 @@ public final class FileLimit {
 
     /** The limit of the process; {@code Long.MAX_VALUE} if the system does not report one. */
     public static long max() {
-        return ManagementFactory.getOperatingSystemMXBean()
-                        instanceof UnixOperatingSystemMXBean unix
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
                 : Long.MAX_VALUE;
     }

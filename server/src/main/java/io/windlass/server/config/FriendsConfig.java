@@ -23,13 +23,10 @@ public record FriendsConfig(LiveRules rules, int historyDays, String topic, bool
     static FriendsConfig of(Settings settings) {
         int inactive = settings.number(Setting.FRIENDS_INACTIVE_SECONDS, 1, SECONDS_MAX);
         int pause = settings.number(Setting.FRIENDS_PUSH_MILLIS, 0, MILLIS_MAX);
-        LiveRules rules =
-                new LiveRules(
-                        TimeUnit.SECONDS.toNanos(inactive), TimeUnit.MILLISECONDS.toNanos(pause));
+        LiveRules rules = new LiveRules(TimeUnit.SECONDS.toNanos(inactive), TimeUnit.MILLISECONDS.toNanos(pause));
         String topic = settings.text(Setting.FRIENDS_HISTORY_TOPIC);
         if (!topic.isEmpty() && settings.text(Setting.KAFKA_SERVERS).isEmpty()) {
-            throw new SettingsException(
-                    "friends.history.topic is a topic of Kafka: set kafka.servers as well");
+            throw new SettingsException("friends.history.topic is a topic of Kafka: set kafka.servers as well");
         }
         int days = settings.number(Setting.FRIENDS_HISTORY_DAYS, 0, DAYS_MAX);
         return new FriendsConfig(rules, days, topic, hasRedis(settings));

@@ -39,9 +39,8 @@ public final class GroupCounts {
         Properties kept = kept(disk);
         if (!kept.stringPropertyNames().stream()
                 .allMatch(name -> GroupKind.named(name).isPresent())) {
-            throw new IOException(
-                    "this version does not know all groups in the data directory: "
-                            + new TreeSet<>(kept.stringPropertyNames()));
+            throw new IOException("this version does not know all groups in the data directory: "
+                    + new TreeSet<>(kept.stringPropertyNames()));
         }
         return kept.stringPropertyNames().stream()
                 .map(name -> kept(kept, GroupKind.named(name).orElseThrow()))
@@ -83,11 +82,7 @@ public final class GroupCounts {
         if (!isFounded(group)) {
             String before = text(disk);
             String after =
-                    (before.isEmpty() ? RETENTION + OWNER : before)
-                            + group.name()
-                            + "="
-                            + group.partitions()
-                            + "\n";
+                    (before.isEmpty() ? RETENTION + OWNER : before) + group.name() + "=" + group.partitions() + "\n";
             disk.replace(FILE, after.getBytes(StandardCharsets.UTF_8));
         }
         return group.name();
@@ -100,6 +95,8 @@ public final class GroupCounts {
     }
 
     private static String text(ReadableDisk disk) throws IOException {
-        return disk.read(FILE).map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("");
+        return disk.read(FILE)
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                .orElse("");
     }
 }

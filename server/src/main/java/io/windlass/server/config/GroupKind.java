@@ -42,7 +42,9 @@ public enum GroupKind {
 
     /** The group with the name that features use, if this version knows it. */
     static Optional<GroupKind> named(String name) {
-        return Arrays.stream(values()).filter(kind -> kind.groupName().equals(name)).findFirst();
+        return Arrays.stream(values())
+                .filter(kind -> kind.groupName().equals(name))
+                .findFirst();
     }
 
     /** The group that the partition with a number belongs to. */

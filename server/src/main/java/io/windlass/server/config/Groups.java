@@ -27,12 +27,10 @@ public record Groups(List<PartitionGroup> all, LogRetention retention, Systems s
         for (GroupKind kind : GroupKind.values()) {
             all.add(group(kind, settings, counts));
         }
-        return new Groups(
-                List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems);
+        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems);
     }
 
-    private static PartitionGroup group(GroupKind kind, Settings settings, GroupCounts counts)
-            throws IOException {
+    private static PartitionGroup group(GroupKind kind, Settings settings, GroupCounts counts) throws IOException {
         if (kind.partitions().isEmpty()) {
             return counts.group(kind, 1);
         }

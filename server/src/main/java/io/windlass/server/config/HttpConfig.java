@@ -31,8 +31,7 @@ import java.util.regex.Pattern;
  */
 public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int burst) {
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "::1");
-    private static final Pattern ORIGIN =
-            Pattern.compile("[a-z][a-z0-9+.-]*://[a-z0-9._:\\[\\]-]+");
+    private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[a-z0-9._:\\[\\]-]+");
     private static final int MIB = 1 << 20;
     private static final int RATE_MAX = 1_000_000;
     private static final int SECONDS_MAX = 3_600;
@@ -41,22 +40,20 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
         List<ApiKey> keys = keys(settings);
         String host = host(settings);
         if (keys.isEmpty() && !LOOPBACK.contains(host)) {
-            throw new SettingsException(
-                    "http.host is "
-                            + host
-                            + ": without keys a node listens on a loopback address only:"
-                            + " 127.0.0.1, localhost or ::1");
+            throw new SettingsException("http.host is "
+                    + host
+                    + ": without keys a node listens on a loopback address only:"
+                    + " 127.0.0.1, localhost or ::1");
         }
         int rate = settings.number(Setting.HTTP_RATE, 0, RATE_MAX);
         int burst = settings.number(Setting.HTTP_BURST, 0, RATE_MAX);
-        HttpSettings http =
-                new HttpSettings(
-                        new Address(host, settings.number(Setting.HTTP_PORT, 0, 65_535)),
-                        tls(settings),
-                        sizes(settings, memory),
-                        times(settings),
-                        stream(settings),
-                        origins(settings));
+        HttpSettings http = new HttpSettings(
+                new Address(host, settings.number(Setting.HTTP_PORT, 0, 65_535)),
+                tls(settings),
+                sizes(settings, memory),
+                times(settings),
+                stream(settings),
+                origins(settings));
         return new HttpConfig(http, keys, rate, burst == 0 ? rate : burst);
     }
 
@@ -110,14 +107,9 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
         Set<String> ids = new HashSet<>();
         for (String line : settings.list(Setting.HTTP_KEYS)) {
             String place = "number " + (keys.size() + 1) + " of http.keys ";
-            ApiKey key =
-                    ApiKey.read(line)
-                            .orElseThrow(
-                                    () ->
-                                            new SettingsException(
-                                                    place
-                                                            + "is not id:tenant:scopes:hash;"
-                                                            + " make one with --new-key"));
+            ApiKey key = ApiKey.read(line)
+                    .orElseThrow(() -> new SettingsException(
+                            place + "is not id:tenant:scopes:hash;" + " make one with --new-key"));
             if (!ids.add(key.id())) {
                 throw new SettingsException(place + "has the id of an earlier one");
             }
@@ -130,11 +122,10 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
         List<String> origins = settings.list(Setting.HTTP_ORIGINS);
         for (String origin : origins) {
             if (!ORIGIN.matcher(origin).matches()) {
-                throw new SettingsException(
-                        "http.origins has origins as browsers send them, like"
-                                + " https://admin.example, in lower case and without a path or"
-                                + " *; not "
-                                + origin);
+                throw new SettingsException("http.origins has origins as browsers send them, like"
+                        + " https://admin.example, in lower case and without a path or"
+                        + " *; not "
+                        + origin);
             }
         }
         return origins;
@@ -146,9 +137,7 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
         if (certificate.isEmpty() != key.isEmpty()) {
             throw new SettingsException("http.tls.certificate and http.tls.key go together");
         }
-        return certificate.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new TlsFiles(certificate, key));
+        return certificate.isEmpty() ? Optional.empty() : Optional.of(new TlsFiles(certificate, key));
     }
 
     /** The connection limit that the settings ask for. */
@@ -160,12 +149,12 @@ public record HttpConfig(HttpSettings settings, List<ApiKey> keys, int rate, int
     private static HttpSizes sizes(Settings settings, MemoryBudget memory) {
         int wanted = connections(settings);
         int ofAddress = settings.number(Setting.HTTP_ADDRESS_CONNECTIONS, 1, MIB);
-        int connections =
-                FileLimit.connections(Math.min(wanted, memory.connections()), FileLimit.max());
+        int connections = FileLimit.connections(Math.min(wanted, memory.connections()), FileLimit.max());
         long part = Math.max(1, (long) ofAddress * connections / wanted);
         return new HttpSizes(
                 settings.number(Setting.HTTP_BODY_BYTES, 1_024, MIB),
-                (int) Math.min(Integer.MAX_VALUE, memory.pool(MemoryPart.REQUESTS).limit()),
+                (int) Math.min(
+                        Integer.MAX_VALUE, memory.pool(MemoryPart.REQUESTS).limit()),
                 settings.number(Setting.HTTP_HEADER_BYTES, 1_024, MIB),
                 settings.number(Setting.HTTP_LINE_BYTES, 256, MIB),
                 connections,

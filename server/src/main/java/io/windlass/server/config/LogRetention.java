@@ -25,17 +25,15 @@ record LogRetention(long liveNanos, long archiveNanos, long scrubNanos) {
 
     /** Reads the settings; {@code isInherited} says that an earlier version began the data. */
     static LogRetention of(Settings settings, boolean isInherited) {
-        long live =
-                switch (settings.text(Setting.GROUPS_LIVE_DAYS)) {
-                    case AUTO -> isInherited ? 0 : LIVE_DAYS;
-                    default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
-                };
-        long archive =
-                switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
-                    case AUTO -> isInherited ? NEVER : ARCHIVE_DAYS * DAY_NANOS;
-                    case "never" -> NEVER;
-                    default -> settings.number(Setting.LOG_ARCHIVE_DAYS, 0, NUMBER_MAX) * DAY_NANOS;
-                };
+        long live = switch (settings.text(Setting.GROUPS_LIVE_DAYS)) {
+            case AUTO -> isInherited ? 0 : LIVE_DAYS;
+            default -> settings.number(Setting.GROUPS_LIVE_DAYS, 0, NUMBER_MAX);
+        };
+        long archive = switch (settings.text(Setting.LOG_ARCHIVE_DAYS)) {
+            case AUTO -> isInherited ? NEVER : ARCHIVE_DAYS * DAY_NANOS;
+            case "never" -> NEVER;
+            default -> settings.number(Setting.LOG_ARCHIVE_DAYS, 0, NUMBER_MAX) * DAY_NANOS;
+        };
         int scrub = settings.number(Setting.LOG_SCRUB_HOURS, 0, NUMBER_MAX);
         return new LogRetention(
                 live == 0 ? NEVER : live * DAY_NANOS,

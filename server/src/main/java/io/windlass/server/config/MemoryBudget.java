@@ -62,14 +62,12 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
     }
 
     /** The share of {@code part} in the bytes that the fixed parts leave. */
-    private static long rest(
-            Map<MemoryPart, Long> fixed, MemoryPart part, Systems systems, long heapBytes) {
+    private static long rest(Map<MemoryPart, Long> fixed, MemoryPart part, Systems systems, long heapBytes) {
         long left = heapBytes / WHOLE * BUDGET_PERCENT - sum(fixed.values());
-        int weights =
-                Arrays.stream(MemoryPart.values())
-                        .filter(one -> !fixed.containsKey(one))
-                        .mapToInt(one -> one.weight(systems))
-                        .sum();
+        int weights = Arrays.stream(MemoryPart.values())
+                .filter(one -> !fixed.containsKey(one))
+                .mapToInt(one -> one.weight(systems))
+                .sum();
         long shared = Math.max(left, heapBytes / WHOLE * REST_PERCENT_MIN);
         return shared / Math.max(1, weights) * part.weight(systems);
     }
@@ -78,24 +76,17 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         Map<String, Integer> percents = percents(settings, Setting.MEMORY_PARTS, "series=20%");
         int most = BUDGET_PERCENT - REST_PERCENT_MIN;
         if (percents.values().stream().mapToInt(Integer::intValue).sum() > most) {
-            throw new SettingsException(
-                    "memory.parts may name at most " + most + "% of the heap together");
+            throw new SettingsException("memory.parts may name at most " + most + "% of the heap together");
         }
-        List<String> words = Arrays.stream(MemoryPart.values()).map(MemoryPart::word).toList();
+        List<String> words =
+                Arrays.stream(MemoryPart.values()).map(MemoryPart::word).toList();
         Map<MemoryPart, Long> bytes = new EnumMap<>(MemoryPart.class);
-        percents.forEach(
-                (word, percent) -> {
-                    if (!words.contains(word)) {
-                        throw new SettingsException(
-                                "memory.parts has "
-                                        + word
-                                        + "; the parts are "
-                                        + String.join(", ", words));
-                    }
-                    bytes.put(
-                            MemoryPart.valueOf(word.toUpperCase(Locale.ROOT)),
-                            heapBytes / WHOLE * percent);
-                });
+        percents.forEach((word, percent) -> {
+            if (!words.contains(word)) {
+                throw new SettingsException("memory.parts has " + word + "; the parts are " + String.join(", ", words));
+            }
+            bytes.put(MemoryPart.valueOf(word.toUpperCase(Locale.ROOT)), heapBytes / WHOLE * percent);
+        });
         return bytes;
     }
 
@@ -109,8 +100,7 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
             bytes.putIfAbsent(MemoryPart.ALERTS, tables / 8);
         }
         if (settings.count(Setting.HTTP_BODIES_BYTES) > 0) {
-            long bodies =
-                    settings.number(Setting.HTTP_BODIES_BYTES, REQUESTS_MIN, Integer.MAX_VALUE);
+            long bodies = settings.number(Setting.HTTP_BODIES_BYTES, REQUESTS_MIN, Integer.MAX_VALUE);
             bytes.putIfAbsent(MemoryPart.REQUESTS, bodies);
         }
         if (!settings.isDefault(Setting.HTTP_CONNECTIONS)) {
@@ -120,12 +110,10 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
     }
 
     private static IntUnaryOperator tenants(Settings settings) {
-        Map<String, Integer> percents =
-                percents(settings, Setting.MEMORY_TENANTS, "7=20%,default=50%");
+        Map<String, Integer> percents = percents(settings, Setting.MEMORY_TENANTS, "7=20%,default=50%");
         for (String tenant : percents.keySet()) {
             if (!tenant.matches("0|[1-9][0-9]{0,8}|" + OTHER_TENANTS)) {
-                throw new SettingsException(
-                        "memory.tenants has " + tenant + ": name a tenant's number, or default");
+                throw new SettingsException("memory.tenants has " + tenant + ": name a tenant's number, or default");
             }
         }
         int others = percents.getOrDefault(OTHER_TENANTS, WHOLE);
@@ -136,14 +124,9 @@ public record MemoryBudget(long heapBytes, Map<MemoryPart, MemoryPool> pools) {
         Map<String, Integer> percents = new HashMap<>();
         for (String item : settings.list(list)) {
             Matcher share = SHARE.matcher(item);
-            if (!share.matches()
-                    || percents.put(share.group(1), Integer.valueOf(share.group(2))) != null) {
+            if (!share.matches() || percents.put(share.group(1), Integer.valueOf(share.group(2))) != null) {
                 throw new SettingsException(
-                        list.key()
-                                + " has "
-                                + item
-                                + ": give each name once, with 1 to 100 percent, like "
-                                + example);
+                        list.key() + " has " + item + ": give each name once, with 1 to 100 percent, like " + example);
             }
         }
         return percents;

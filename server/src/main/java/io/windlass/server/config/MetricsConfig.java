@@ -35,16 +35,14 @@ public record MetricsConfig(
     static MetricsConfig of(Settings settings) {
         String url = settings.text(Setting.METRICS_FORWARD_URL);
         if (!url.isEmpty() && (!URL.matcher(url).matches() || HttpUrl.read(url).isEmpty())) {
-            throw new SettingsException(
-                    "metrics.forward.url needs http or https and a path, like"
-                            + " http://prometheus:9090/api/v1/write");
+            throw new SettingsException("metrics.forward.url needs http or https and a path, like"
+                    + " http://prometheus:9090/api/v1/write");
         }
         String token = settings.text(Setting.METRICS_FORWARD_TOKEN);
         return new MetricsConfig(
                 settings.number(Setting.METRICS_SERIES, 1, SERIES_MAX),
                 url.isEmpty() ? Optional.empty() : Optional.of(new RemoteWriteTarget(url, token)),
-                Optional.of(settings.text(Setting.METRICS_QUEUE_TOPIC))
-                        .filter(name -> !name.isEmpty()),
+                Optional.of(settings.text(Setting.METRICS_QUEUE_TOPIC)).filter(name -> !name.isEmpty()),
                 EnginesConfig.topic(settings, Setting.METRICS_KAFKA_TOPIC));
     }
 

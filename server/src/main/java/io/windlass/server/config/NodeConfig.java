@@ -75,29 +75,26 @@ public record NodeConfig(
         Systems systems = Systems.of(settings);
         Groups groups = Groups.of(settings, counts, systems);
         int partitions = groups.money().partitions();
-        MemoryBudget memory = MemoryBudget.of(settings, systems, Runtime.getRuntime().maxMemory());
+        MemoryBudget memory =
+                MemoryBudget.of(settings, systems, Runtime.getRuntime().maxMemory());
         HttpConfig http = HttpConfig.of(settings, memory);
         int loops = settings.number(Setting.HTTP_LOOPS, 0, 64);
         int segment = PartitionFiles.segmentBytes(settings, memory.heapBytes());
         Limits usual = Limits.DEFAULT;
-        Limits limits =
-                new Limits(
-                        settings.number(Setting.INBOX_COMMANDS, 1, INBOX_COMMANDS_MAX),
-                        usual.frameEvents(),
-                        PartitionFiles.frameBytesMax(segment) / 2,
-                        usual.framesInFlight(),
-                        usual.waitNanos(),
-                        state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
+        Limits limits = new Limits(
+                settings.number(Setting.INBOX_COMMANDS, 1, INBOX_COMMANDS_MAX),
+                usual.frameEvents(),
+                PartitionFiles.frameBytesMax(segment) / 2,
+                usual.framesInFlight(),
+                usual.waitNanos(),
+                state(settings, memory.pool(MemoryPart.MONEY).limit() / partitions));
         return new NodeConfig(
                 PeerConfig.of(settings, groups.switchedOff()),
                 http,
                 BinaryConfig.of(settings, http.settings()),
-                resp(settings, http.settings())
-                        .filter(port -> systems.has(Systems.Name.LEADERBOARDS)),
+                resp(settings, http.settings()).filter(port -> systems.has(Systems.Name.LEADERBOARDS)),
                 QueueConfig.of(
-                        settings,
-                        queue(settings, http.settings())
-                                .filter(port -> systems.has(Systems.Name.QUEUE))),
+                        settings, queue(settings, http.settings()).filter(port -> systems.has(Systems.Name.QUEUE))),
                 EnginesConfig.kafka(settings),
                 EnginesConfig.ledger(settings),
                 EnginesConfig.topic(settings, Setting.WALLET_EVENTS_TOPIC),
@@ -118,18 +115,14 @@ public record NodeConfig(
 
     private static Optional<RespSettings> resp(Settings settings, HttpSettings http) {
         return address(settings, Setting.RESP_PORT, http)
-                .map(
-                        one ->
-                                new RespSettings(
-                                        one, http.tls(), http.sizes().bounds().leavingReserve()));
+                .map(one ->
+                        new RespSettings(one, http.tls(), http.sizes().bounds().leavingReserve()));
     }
 
     private static Optional<WireSettings> queue(Settings settings, HttpSettings http) {
         return address(settings, Setting.QUEUE_PORT, http)
-                .map(
-                        one ->
-                                new WireSettings(
-                                        one, http.tls(), http.sizes().bounds().leavingReserve()));
+                .map(one ->
+                        new WireSettings(one, http.tls(), http.sizes().bounds().leavingReserve()));
     }
 
     /** The address of a port that is off unless it is set. */
@@ -146,20 +139,14 @@ public record NodeConfig(
                 settings.count(Setting.SNAPSHOT_EVENTS),
                 tableBytes,
                 new Limits.Ids(
-                        settings.count(Setting.IDS_HOT),
-                        settings.number(Setting.IDS_SEALED, 1, IDS_SEALED_MAX)));
+                        settings.count(Setting.IDS_HOT), settings.number(Setting.IDS_SEALED, 1, IDS_SEALED_MAX)));
     }
 
     /** All bounds of the node. */
     public NodeLimits allLimits() {
         int eventBytes = PartitionFiles.log(1, segmentBytes).eventBytesMax();
         return new NodeLimits(
-                http,
-                binary,
-                memory.limits(limits, money(), groups),
-                money().partitions(),
-                eventBytes,
-                memory);
+                http, binary, memory.limits(limits, money(), groups), money().partitions(), eventBytes, memory);
     }
 
     /** The group that every node has. */
@@ -168,20 +155,17 @@ public record NodeConfig(
     }
 
     /** One partition of a group. */
-    public PartitionSettings partition(
-            PartitionGroup group, int number, List<Feature<?>> features) {
+    public PartitionSettings partition(PartitionGroup group, int number, List<Feature<?>> features) {
         LogSettings log = PartitionFiles.log(number, segmentBytes);
         RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
-        Limits own =
-                memory.limits(limits, group, groups)
-                        .keeping(keptNanos(group.kind()))
-                        .caring(groups.retention().care(group.kind()));
+        Limits own = memory.limits(limits, group, groups)
+                .keeping(keptNanos(group.kind()))
+                .caring(groups.retention().care(group.kind()));
         return new PartitionSettings(group.name(), features, raft, own);
     }
 
     /** A replica of {@code partition}, one of {@code share} of its group that this node has. */
-    public PartitionSettings replica(
-            PartitionSettings partition, ReplicaPlacement placement, IntSupplier share) {
+    public PartitionSettings replica(PartitionSettings partition, ReplicaPlacement placement, IntSupplier share) {
         return new PartitionSettings(
                 partition.group(),
                 partition.features(),

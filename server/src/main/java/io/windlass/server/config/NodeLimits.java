@@ -17,12 +17,7 @@ import io.windlass.kernel.partition.Limits;
  * @param memory the division of the heap
  */
 record NodeLimits(
-        HttpConfig http,
-        BinaryConfig binary,
-        Limits partition,
-        int partitions,
-        int eventBytes,
-        MemoryBudget memory)
+        HttpConfig http, BinaryConfig binary, Limits partition, int partitions, int eventBytes, MemoryBudget memory)
         implements Document {
     @Override
     public void write(DocumentWriter out) {

@@ -77,10 +77,7 @@ final class NotifierConfig {
             case "implicit" -> Security.IMPLICIT;
             case "none" -> Security.NONE;
             default ->
-                    throw new SettingsException(
-                            "smtp.tls is "
-                                    + word
-                                    + ": it has to be auto, starttls, implicit or none");
+                throw new SettingsException("smtp.tls is " + word + ": it has to be auto, starttls, implicit or none");
         };
     }
 
@@ -91,16 +88,10 @@ final class NotifierConfig {
         }
         String verify = settings.text(Setting.SMTP_VERIFY);
         if (!verify.matches("true|false")) {
-            throw new SettingsException(
-                    "smtp.verify is " + verify + ": it has to be true or false");
+            throw new SettingsException("smtp.verify is " + verify + ": it has to be true or false");
         }
         return new Tls(
-                new Secret("", authority),
-                Secret.NONE,
-                Secret.NONE,
-                "",
-                verify.equals("false"),
-                Tls.USUAL.protocols());
+                new Secret("", authority), Secret.NONE, Secret.NONE, "", verify.equals("false"), Tls.USUAL.protocols());
     }
 
     private static NotifierSettings.Phone phone(Settings settings) {
@@ -115,9 +106,8 @@ final class NotifierConfig {
             return new NotifierSettings.Phone(url, account, token, from);
         }
         if (!account.matches("AC\\p{Alnum}{1,64}") || token.isEmpty() || from.isEmpty()) {
-            throw new SettingsException(
-                    "phone.account has to be Twilio's account SID, which begins with AC, and needs"
-                            + " phone.token and phone.from");
+            throw new SettingsException("phone.account has to be Twilio's account SID, which begins with AC, and needs"
+                    + " phone.token and phone.from");
         }
         return new NotifierSettings.Phone(url.isEmpty() ? TWILIO : url, account, token, from);
     }

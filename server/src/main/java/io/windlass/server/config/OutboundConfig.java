@@ -23,10 +23,9 @@ final class OutboundConfig {
 
     /** {@code isLocal} says that the node listens on the loopback address alone. */
     static EgressSettings of(Settings settings, boolean isLocal) {
-        List<Network> networks =
-                settings.list(Setting.OUTBOUND_NETWORKS).stream()
-                        .map(OutboundConfig::network)
-                        .toList();
+        List<Network> networks = settings.list(Setting.OUTBOUND_NETWORKS).stream()
+                .map(OutboundConfig::network)
+                .toList();
         return new EgressSettings(
                 new AddressPolicy(networks, isLocal),
                 proxy(settings),
@@ -39,12 +38,8 @@ final class OutboundConfig {
 
     private static Network network(String text) {
         return Network.read(text)
-                .orElseThrow(
-                        () ->
-                                new SettingsException(
-                                        "outbound.networks has addresses or ranges like"
-                                                + " 10.0.0.0/8, not "
-                                                + text));
+                .orElseThrow(() -> new SettingsException(
+                        "outbound.networks has addresses or ranges like" + " 10.0.0.0/8, not " + text));
     }
 
     /** The error omits the address, which may contain a password. */

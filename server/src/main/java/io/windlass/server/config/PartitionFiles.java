@@ -33,8 +33,7 @@ public final class PartitionFiles {
     /** The log settings of a partition with segments of {@code segmentBytes}. */
     static LogSettings log(int partition, int segmentBytes) {
         int frame = frameBytesMax(segmentBytes);
-        return new LogSettings(
-                "partitions/" + partition, partition, segmentBytes, frame, frame * UNSYNCED_FRAMES);
+        return new LogSettings("partitions/" + partition, partition, segmentBytes, frame, frame * UNSYNCED_FRAMES);
     }
 
     /** The log settings for reading a partition with any segment size. */
@@ -44,8 +43,7 @@ public final class PartitionFiles {
 
     /** The log of the placement, whose frames are few and small. */
     public static LogSettings placement() {
-        return log(Placement.OWN_GROUP, PLACEMENT_SEGMENT_BYTES)
-                .in(PlacementFile.DIRECTORY + "/log");
+        return log(Placement.OWN_GROUP, PLACEMENT_SEGMENT_BYTES).in(PlacementFile.DIRECTORY + "/log");
     }
 
     static int frameBytesMax(int segmentBytes) {

@@ -63,8 +63,7 @@ public record PaymentConfig(
             return Optional.empty();
         }
         if (!time.matches("([01][0-9]|2[0-3]):[0-5][0-9]")) {
-            throw new SettingsException(
-                    "reconciliation.time is " + time + ", it has to be a UTC time such as 02:30");
+            throw new SettingsException("reconciliation.time is " + time + ", it has to be a UTC time such as 02:30");
         }
         return Optional.of(LocalTime.parse(time));
     }
@@ -74,8 +73,7 @@ public record PaymentConfig(
         String key = settings.text(Setting.STRIPE_KEY);
         boolean isStripe = psp.equals("stripe") && !key.isEmpty();
         if (!isStripe && !psp.equals("sandbox") && !psp.equals("none")) {
-            throw new SettingsException(
-                    "psp is " + psp + ", it has to be sandbox, none, or stripe with stripe.key");
+            throw new SettingsException("psp is " + psp + ", it has to be sandbox, none, or stripe with stripe.key");
         }
         return new Stripe(
                 address(settings, Setting.STRIPE_URL),
@@ -89,10 +87,7 @@ public record PaymentConfig(
         String text = settings.text(setting);
         if (!text.isEmpty() && !text.matches("https?://[^/?#\\s]+(/[^?#\\s]*[^?#/\\s])?")) {
             throw new SettingsException(
-                    setting.key()
-                            + " is "
-                            + text
-                            + ", it has to begin with http:// or https:// and to end without /");
+                    setting.key() + " is " + text + ", it has to begin with http:// or https:// and to end without /");
         }
         return text;
     }
@@ -104,8 +99,6 @@ public record PaymentConfig(
             }
         }
         throw new SettingsException(
-                "sandbox.faults has "
-                        + word
-                        + ", it takes slow, twice, late, reordered and silent");
+                "sandbox.faults has " + word + ", it takes slow, twice, late, reordered and silent");
     }
 }

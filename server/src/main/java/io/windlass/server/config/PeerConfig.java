@@ -49,8 +49,7 @@ public record PeerConfig(
     private static final int PORT_MAX = 65_535;
     private static final Pattern NAME = Pattern.compile(PeerSettings.NAME);
     private static final Pattern HOST = Pattern.compile("\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+");
-    private static final Pattern NODE =
-            Pattern.compile("(" + NAME + ")=(" + HOST + "):([0-9]{1,5})");
+    private static final Pattern NODE = Pattern.compile("(" + NAME + ")=(" + HOST + "):([0-9]{1,5})");
 
     static PeerConfig of(Settings settings) {
         return of(settings, List.of());
@@ -59,8 +58,7 @@ public record PeerConfig(
     static PeerConfig of(Settings settings, List<Integer> switchedOff) {
         String node = settings.text(Setting.NODE_ID);
         if (!NAME.matcher(node).matches()) {
-            throw new SettingsException(
-                    "node.id is " + node + ", it has to be letters, digits, '.', '_' and '-'");
+            throw new SettingsException("node.id is " + node + ", it has to be letters, digits, '.', '_' and '-'");
         }
         Map<String, Address> nodes = new LinkedHashMap<>();
         for (String line : settings.list(Setting.PEERS_NODES)) {
@@ -70,8 +68,7 @@ public record PeerConfig(
             throw new SettingsException("peers.nodes has more than " + NODES_MAX + " nodes");
         }
         if (!nodes.isEmpty() && !nodes.containsKey(node)) {
-            throw new SettingsException(
-                    "peers.nodes does not have this node: its node.id is " + node);
+            throw new SettingsException("peers.nodes does not have this node: its node.id is " + node);
         }
         return new PeerConfig(
                 node,
@@ -88,19 +85,18 @@ public record PeerConfig(
         int replicas = settings.number(Setting.PEERS_REPLICAS, 0, REPLICAS_MAX);
         if (replicas == 0 && nodes.size() > REPLICAS_MAX) {
             throw new SettingsException(
-                    "peers.nodes has more than "
-                            + REPLICAS_MAX
-                            + " nodes: set peers.replicas, for example to 3");
+                    "peers.nodes has more than " + REPLICAS_MAX + " nodes: set peers.replicas, for example to 3");
         }
         String zone = settings.text(Setting.NODE_ZONE);
         if (!zone.isEmpty() && !NAME.matcher(zone).matches()) {
-            throw new SettingsException(
-                    "node.zone is " + zone + ", it has to be letters, digits, '.', '_' and '-'");
+            throw new SettingsException("node.zone is " + zone + ", it has to be letters, digits, '.', '_' and '-'");
         }
         return new PlacementSettings(
                 node,
                 zone,
-                nodes.isEmpty() ? "" : nodes.get(node).host() + ":" + nodes.get(node).port(),
+                nodes.isEmpty()
+                        ? ""
+                        : nodes.get(node).host() + ":" + nodes.get(node).port(),
                 BuildInfo.OWN.version(),
                 nodes.isEmpty() ? List.of(node) : List.copyOf(nodes.keySet()),
                 nodes.isEmpty() ? 0 : replicas,
@@ -121,10 +117,7 @@ public record PeerConfig(
             int colon = address.lastIndexOf(':');
             if (placed.has(name)) {
                 all.putIfAbsent(
-                        name,
-                        new Address(
-                                address.substring(0, colon),
-                                Integer.parseInt(address.substring(colon + 1))));
+                        name, new Address(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))));
             }
         }
         return all;
@@ -141,20 +134,16 @@ public record PeerConfig(
         Map<String, Address> bound = new LinkedHashMap<>(nodes);
         listen.ifPresent(own -> bound.put(node, own));
         // A node that lists only itself starts no replication of samples or repair of segments.
-        Optional<Address> advertised =
-                Optional.ofNullable(nodes.get(node)).filter(own -> nodes.size() > 1);
+        Optional<Address> advertised = Optional.ofNullable(nodes.get(node)).filter(own -> nodes.size() > 1);
         return nodes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new PeerSettings(common, node, bound, tls, PeerBounds.USUAL, advertised));
+                : Optional.of(new PeerSettings(common, node, bound, tls, PeerBounds.USUAL, advertised));
     }
 
     /** The members of the directory of leaders; empty if this node has none. */
     public Optional<DirectorySettings> directory() {
         Map<String, Address> members = alike(directoryPort, Placement.NONE);
-        return members.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new DirectorySettings(cluster, node, members));
+        return members.isEmpty() ? Optional.empty() : Optional.of(new DirectorySettings(cluster, node, members));
     }
 
     /**
@@ -166,14 +155,12 @@ public record PeerConfig(
         Map<String, Address> places = new LinkedHashMap<>();
         if (!nodes.isEmpty() && port != 0) {
             int distance = port - nodes.get(node).port();
-            nodes(placed)
-                    .forEach(
-                            (name, at) -> {
-                                int there = at.port() + distance;
-                                if (there > 0 && there <= PORT_MAX) {
-                                    places.put(name, new Address(at.host(), there));
-                                }
-                            });
+            nodes(placed).forEach((name, at) -> {
+                int there = at.port() + distance;
+                if (there > 0 && there <= PORT_MAX) {
+                    places.put(name, new Address(at.host(), there));
+                }
+            });
         }
         return places;
     }
@@ -189,15 +176,10 @@ public record PeerConfig(
             return Optional.empty();
         }
         Matcher parts = Pattern.compile("(" + HOST + ")(?::([1-9][0-9]{0,4}))?").matcher(text);
-        int port =
-                !parts.matches()
-                        ? 0
-                        : parts.group(2) == null ? own.port() : Integer.parseInt(parts.group(2));
+        int port = !parts.matches() ? 0 : parts.group(2) == null ? own.port() : Integer.parseInt(parts.group(2));
         if (port == 0 || port > PORT_MAX) {
             throw new SettingsException(
-                    "peers.listen is "
-                            + text
-                            + ", it has to be host or host:port, such as 0.0.0.0 or [::]");
+                    "peers.listen is " + text + ", it has to be host or host:port, such as 0.0.0.0 or [::]");
         }
         return Optional.of(new Address(parts.group(1).replaceAll("[\\[\\]]", ""), port));
     }
@@ -206,23 +188,20 @@ public record PeerConfig(
         String certificate = settings.text(Setting.PEERS_TLS_CERTIFICATE);
         String key = settings.text(Setting.PEERS_TLS_KEY);
         String authority = settings.text(Setting.PEERS_TLS_AUTHORITY);
-        List<String> given =
-                Stream.of(certificate, key, authority).filter(path -> !path.isEmpty()).toList();
+        List<String> given = Stream.of(certificate, key, authority)
+                .filter(path -> !path.isEmpty())
+                .toList();
         if (given.size() % 3 != 0) {
-            throw new SettingsException(
-                    "peers.tls.certificate, peers.tls.key and peers.tls.authority go together");
+            throw new SettingsException("peers.tls.certificate, peers.tls.key and peers.tls.authority go together");
         }
-        return given.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PeerTls(new TlsFiles(certificate, key), authority));
+        return given.isEmpty() ? Optional.empty() : Optional.of(new PeerTls(new TlsFiles(certificate, key), authority));
     }
 
     private static void add(String line, Map<String, Address> nodes) {
         Matcher parts = NODE.matcher(line);
         int port = parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
         if (port == 0 || port > PORT_MAX) {
-            throw new SettingsException(
-                    "peers.nodes has " + line + ", which is not name=host:port");
+            throw new SettingsException("peers.nodes has " + line + ", which is not name=host:port");
         }
         String host = parts.group(2).replaceAll("[\\[\\]]", "");
         Address address = new Address(host, port);

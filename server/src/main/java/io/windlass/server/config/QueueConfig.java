@@ -18,10 +18,7 @@ import java.util.regex.Pattern;
  *     clients connect to
  * @param backend the Kafka cluster that stores the topics; empty if the node's logs do
  */
-public record QueueConfig(
-        Optional<WireSettings> wire,
-        Optional<Address> advertised,
-        Optional<KafkaSettings> backend) {
+public record QueueConfig(Optional<WireSettings> wire, Optional<Address> advertised, Optional<KafkaSettings> backend) {
     private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+)]?:([1-9][0-9]{0,4})");
 
     static QueueConfig of(Settings settings, Optional<WireSettings> wire) {
@@ -37,8 +34,7 @@ public record QueueConfig(
             throw new SettingsException("queue.backend=kafka needs brokers: set kafka.servers");
         }
         if (wire.isPresent()) {
-            throw new SettingsException(
-                    "with queue.backend=kafka clients connect to Kafka itself: set queue.port=0");
+            throw new SettingsException("with queue.backend=kafka clients connect to Kafka itself: set queue.port=0");
         }
         return new QueueConfig(wire, advertised(settings), kafka);
     }
@@ -53,8 +49,7 @@ public record QueueConfig(
             throw new SettingsException("queue.advertised is host:port, not " + text);
         }
         if (!settings.list(Setting.PEERS_NODES).isEmpty()) {
-            throw new SettingsException(
-                    "queue.advertised is for a single node: a cluster uses peers.nodes");
+            throw new SettingsException("queue.advertised is for a single node: a cluster uses peers.nodes");
         }
         return Optional.of(new Address(parts.group(1), Integer.parseInt(parts.group(2))));
     }

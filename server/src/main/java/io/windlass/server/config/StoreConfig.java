@@ -17,11 +17,7 @@ import java.util.Optional;
  * @param schedule empty if no backups are scheduled
  * @param stores opens any place
  */
-public record StoreConfig(
-        Optional<String> archive,
-        long cacheBytes,
-        Optional<Schedule> schedule,
-        ObjectStores stores) {
+public record StoreConfig(Optional<String> archive, long cacheBytes, Optional<Schedule> schedule, ObjectStores stores) {
     private static final long CACHE_BYTES_MIN = 64L << 20;
     private static final int MINUTES_MAX = 366 * 24 * 60;
     private static final int KEEP_MAX = 100_000;
@@ -51,8 +47,7 @@ public record StoreConfig(
                 new StorePlaces(() -> settings, variables));
     }
 
-    private static Optional<String> place(
-            Settings settings, Setting setting, Map<String, String> variables) {
+    private static Optional<String> place(Settings settings, Setting setting, Map<String, String> variables) {
         if (settings.text(setting).isEmpty()) {
             return Optional.empty();
         }
@@ -60,10 +55,10 @@ public record StoreConfig(
         if (StorePlaces.isBucket(place)) {
             StorePlaces.s3(settings, variables);
         } else if (Path.of(place)
-                .startsWith(
-                        Path.of(settings.text(Setting.DATA_DIR)).toAbsolutePath().normalize())) {
-            throw new SettingsException(
-                    setting.key() + " is inside of data.dir: name another place");
+                .startsWith(Path.of(settings.text(Setting.DATA_DIR))
+                        .toAbsolutePath()
+                        .normalize())) {
+            throw new SettingsException(setting.key() + " is inside of data.dir: name another place");
         }
         return Optional.of(place);
     }

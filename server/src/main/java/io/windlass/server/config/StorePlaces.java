@@ -46,16 +46,11 @@ public final class StorePlaces implements ObjectStores {
      * @param name of the setting or option, for the error
      */
     public static String normal(String name, String place) {
-        if (!isBucket(place)
-                && !place.isEmpty()
-                && !place.matches("(?is).*(\\bs3:/|\\p{Cntrl}).*")) {
+        if (!isBucket(place) && !place.isEmpty() && !place.matches("(?is).*(\\bs3:/|\\p{Cntrl}).*")) {
             return Path.of(place).toAbsolutePath().normalize().toString();
         }
         return S3Place.read(place)
-                .orElseThrow(
-                        () ->
-                                new SettingsException(
-                                        name + " is a directory, or like s3://bucket/prefix"))
+                .orElseThrow(() -> new SettingsException(name + " is a directory, or like s3://bucket/prefix"))
                 .toString();
     }
 
@@ -75,45 +70,32 @@ public final class StorePlaces implements ObjectStores {
 
     /** A key, its secret and its token come from one source: the settings, else the environment. */
     static S3Settings s3(Settings settings, Map<String, String> variables) {
-        List<String> login =
-                Stream.of(Setting.S3_KEY, Setting.S3_SECRET, Setting.S3_TOKEN)
-                        .map(settings::text)
-                        .toList();
+        List<String> login = Stream.of(Setting.S3_KEY, Setting.S3_SECRET, Setting.S3_TOKEN)
+                .map(settings::text)
+                .toList();
         if (login.stream().allMatch(String::isEmpty)) {
-            login =
-                    Stream.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")
-                            .map(name -> variables.getOrDefault(name, ""))
-                            .toList();
+            login = Stream.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")
+                    .map(name -> variables.getOrDefault(name, ""))
+                    .toList();
         }
         if (login.get(0).isBlank() || login.get(1).isBlank()) {
             throw new SettingsException(
-                    "an object store needs s3.key and s3.secret, or"
-                            + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+                    "an object store needs s3.key and s3.secret, or" + " AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
         }
-        Optional<URI> endpoint =
-                first(
-                                settings.text(Setting.S3_ENDPOINT),
-                                variables,
-                                "AWS_ENDPOINT_URL_S3",
-                                "AWS_ENDPOINT_URL")
-                        .map(StorePlaces::endpoint);
-        String region =
-                first(
-                                settings.text(Setting.S3_REGION),
-                                variables,
-                                "AWS_REGION",
-                                "AWS_DEFAULT_REGION")
-                        .orElse("us-east-1");
+        Optional<URI> endpoint = first(
+                        settings.text(Setting.S3_ENDPOINT), variables, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
+                .map(StorePlaces::endpoint);
+        String region = first(settings.text(Setting.S3_REGION), variables, "AWS_REGION", "AWS_DEFAULT_REGION")
+                .orElse("us-east-1");
         if (!region.matches("[A-Za-z0-9-]{1,63}")) {
             throw new SettingsException("s3.region is like eu-central-1, not " + region);
         }
-        boolean isPathStyle =
-                switch (settings.text(Setting.S3_ADDRESSING)) {
-                    case "auto" -> endpoint.isPresent();
-                    case "path" -> true;
-                    case "host" -> false;
-                    default -> throw new SettingsException("s3.addressing is auto, path or host");
-                };
+        boolean isPathStyle = switch (settings.text(Setting.S3_ADDRESSING)) {
+            case "auto" -> endpoint.isPresent();
+            case "path" -> true;
+            case "host" -> false;
+            default -> throw new SettingsException("s3.addressing is auto, path or host");
+        };
         return new S3Settings(
                 endpoint,
                 region,
@@ -124,11 +106,8 @@ public final class StorePlaces implements ObjectStores {
                 OutboundConfig.of(settings, true));
     }
 
-    private static Optional<String> first(
-            String setting, Map<String, String> variables, String... names) {
-        return Stream.concat(
-                        Stream.of(setting),
-                        Stream.of(names).map(name -> variables.getOrDefault(name, "")))
+    private static Optional<String> first(String setting, Map<String, String> variables, String... names) {
+        return Stream.concat(Stream.of(setting), Stream.of(names).map(name -> variables.getOrDefault(name, "")))
                 .filter(value -> !value.isEmpty())
                 .findFirst();
     }
@@ -140,9 +119,8 @@ public final class StorePlaces implements ObjectStores {
                         .isEmpty()
                 || text.contains("#")
                 || URI.create(text).getHost() == null) {
-            throw new SettingsException(
-                    "s3.endpoint is like https://s3.example.org or"
-                            + " http://10.0.0.5:8333, without a login, a bucket or an underscore");
+            throw new SettingsException("s3.endpoint is like https://s3.example.org or"
+                    + " http://10.0.0.5:8333, without a login, a bucket or an underscore");
         }
         return URI.create(text);
     }

@@ -77,8 +77,7 @@ public record Systems(Set<Name> on) {
     }
 
     private static SettingsException unknown(String word) {
-        return new SettingsException(
-                "systems has " + word + "; the systems are " + String.join(", ", ALL.words()));
+        return new SettingsException("systems has " + word + "; the systems are " + String.join(", ", ALL.words()));
     }
 
     public boolean has(Name system) {

@@ -20,31 +20,25 @@ public final class Console {
 
     /** The first segments of the addresses that the page routes; {@code hotel} is an old one. */
     private static final Pattern SECTION =
-            Pattern.compile(
-                    "wallet|payments|hotels?|leaderboards|friends|places|queue|metrics|alerts"
-                            + "|webhooks|keys|cluster|search");
+            Pattern.compile("wallet|payments|hotels?|leaderboards|friends|places|queue|metrics|alerts"
+                    + "|webhooks|keys|cluster|search");
 
-    private static final Pattern FILE =
-            Pattern.compile("(?:[a-z-]+/){0,2}[a-z-]+(?:\\.json)?\\.(\\w+)");
+    private static final Pattern FILE = Pattern.compile("(?:[a-z-]+/){0,2}[a-z-]+(?:\\.json)?\\.(\\w+)");
 
-    private static final Map<String, String> TYPES =
-            Map.of(
-                    "html", "text/html; charset=utf-8",
-                    "js", "text/javascript; charset=utf-8",
-                    "css", "text/css; charset=utf-8",
-                    "json", "application/json",
-                    "svg", "image/svg+xml",
-                    "png", "image/png",
-                    "gz", "application/gzip");
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "json", "application/json",
+            "svg", "image/svg+xml",
+            "png", "image/png",
+            "gz", "application/gzip");
 
-    private static final Map<String, WebJarFile> LIBRARIES =
-            Map.of(
-                    "lib/lit-html.js", new WebJarFile("org.webjars.npm", "lit-html", "lit-html.js"),
-                    "lib/chart.js", new WebJarFile("org.webjars", "chartjs", "dist/chart.umd.js"),
-                    "lib/leaflet.js",
-                            new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet-src.esm.js"),
-                    "lib/leaflet.css",
-                            new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet.css"));
+    private static final Map<String, WebJarFile> LIBRARIES = Map.of(
+            "lib/lit-html.js", new WebJarFile("org.webjars.npm", "lit-html", "lit-html.js"),
+            "lib/chart.js", new WebJarFile("org.webjars", "chartjs", "dist/chart.umd.js"),
+            "lib/leaflet.js", new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet-src.esm.js"),
+            "lib/leaflet.css", new WebJarFile("org.webjars.npm", "leaflet", "dist/leaflet.css"));
 
     private static final Map<String, Asset> ASSETS = new ConcurrentHashMap<>();
 
@@ -63,10 +57,7 @@ public final class Console {
 
     /** The file with this path below {@code /console/}, or the page if it routes the path. */
     public static Optional<Asset> asset(List<String> path) {
-        String name =
-                path.isEmpty() || SECTION.matcher(path.get(0)).matches()
-                        ? PAGE
-                        : String.join("/", path);
+        String name = path.isEmpty() || SECTION.matcher(path.get(0)).matches() ? PAGE : String.join("/", path);
         return Optional.ofNullable(ASSETS.computeIfAbsent(name, key -> load(key).orElse(null)));
     }
 

@@ -38,7 +38,8 @@ public final class LiveFigures implements Document {
     /** The figures of partitions 1 to {@code partitions}, found in a registry. */
     public LiveFigures(MeterRegistry registry, int partitions, List<Feature<?>> features) {
         for (Feature<?> feature : features) {
-            feature.events().forEach(type -> systems.put(type.name(), feature.access().system()));
+            feature.events()
+                    .forEach(type -> systems.put(type.name(), feature.access().system()));
         }
         this.registry = registry;
         this.partitions = partitions;
@@ -108,7 +109,8 @@ public final class LiveFigures implements Document {
         return out -> {
             out.text("port", name);
             gauge(out, "connections", registry.find("windlass." + name + ".connections"));
-            Collection<Timer> timers = registry.find("windlass." + name + ".latency").timers();
+            Collection<Timer> timers =
+                    registry.find("windlass." + name + ".latency").timers();
             if (!timers.isEmpty()) {
                 out.number("answers", timers.stream().mapToLong(Timer::count).sum());
                 out.list("latencies", latencies(timers));
@@ -127,7 +129,8 @@ public final class LiveFigures implements Document {
     private static void counter(DocumentWriter out, String field, Search found) {
         Collection<Counter> counters = found.counters();
         if (!counters.isEmpty()) {
-            out.number(field, (long) counters.stream().mapToDouble(Counter::count).sum());
+            out.number(
+                    field, (long) counters.stream().mapToDouble(Counter::count).sum());
         }
     }
 
@@ -149,13 +152,10 @@ public final class LiveFigures implements Document {
             }
         }
         List<Document> buckets = new ArrayList<>();
-        counts.forEach(
-                (micros, count) ->
-                        buckets.add(
-                                out -> {
-                                    out.number("micros", micros.longValue());
-                                    out.number("count", count.longValue());
-                                }));
+        counts.forEach((micros, count) -> buckets.add(out -> {
+            out.number("micros", micros.longValue());
+            out.number("count", count.longValue());
+        }));
         return buckets;
     }
 }

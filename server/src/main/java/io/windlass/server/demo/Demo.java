@@ -29,8 +29,11 @@ import picocli.CommandLine.Mixin;
             "A second run adds only what is missing. The key needs read, write and operate."
         })
 public final class Demo extends Subcommand {
-    @Mixin private DemoOptions options;
-    @Mixin private TargetOptions target;
+    @Mixin
+    private DemoOptions options;
+
+    @Mixin
+    private TargetOptions target;
 
     @Override
     protected void run() throws IOException, InterruptedException {
@@ -58,21 +61,11 @@ public final class Demo extends Subcommand {
         JsonArray systems = new JsonArray();
         for (LivingSample.Part part : parts) {
             table.add(part.system(), part.state(), part.detail());
-            systems.add(
-                    JsonObject.of(
-                            "system",
-                            part.system(),
-                            "state",
-                            part.state(),
-                            "detail",
-                            part.detail()));
+            systems.add(JsonObject.of("system", part.system(), "state", part.state(), "detail", part.detail()));
         }
-        String next =
-                options.remove
-                        ? "The log keeps its events."
-                        : "See it at "
-                                + node.address().resolve("/")
-                                + ". --live SECONDS moves it, --remove removes it.";
+        String next = options.remove
+                ? "The log keeps its events."
+                : "See it at " + node.address().resolve("/") + ". --live SECONDS moves it, --remove removes it.";
         print(JsonObject.of("systems", systems), table + "\n\n" + next);
         terminal().out().flush();
         for (LivingSample.Part part : parts) {
@@ -127,8 +120,7 @@ public final class Demo extends Subcommand {
         }
         if (!result.isDelivered()) {
             throw new IOException(
-                    "not every line got an answer; run it again, what was posted is not"
-                            + " posted twice");
+                    "not every line got an answer; run it again, what was posted is not" + " posted twice");
         }
     }
 

@@ -19,14 +19,10 @@ final class DemoOptions {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE.csv",
-            description =
-                    "the columns from,to,amount,currency,id[,time], in any order below a heading")
+            description = "the columns from,to,amount,currency,id[,time], in any order below a heading")
     Optional<Path> file = Optional.empty();
 
-    @Option(
-            names = "--live",
-            paramLabel = "SECONDS",
-            description = "keeps the sample moving for this long")
+    @Option(names = "--live", paramLabel = "SECONDS", description = "keeps the sample moving for this long")
     int liveSeconds;
 
     @Option(names = "--remove", description = "removes the sample, and lists what has to stay")
@@ -45,9 +41,7 @@ final class DemoOptions {
             description = "accounts that may go below zero; by default the first payer")
     Set<String> externals = new LinkedHashSet<>();
 
-    @Option(
-            names = "--sample",
-            description = "posts generated transfers, to --target or else to a temporary node")
+    @Option(names = "--sample", description = "posts generated transfers, to --target or else to a temporary node")
     boolean sample;
 
     @Option(names = "--lines", description = "the number of generated transfers (${DEFAULT-VALUE})")
@@ -56,16 +50,15 @@ final class DemoOptions {
     @Option(names = "--seed", description = "the same seed generates the same transfers (1)")
     long seed = 1;
 
-    @Option(
-            names = "--out",
-            description = "writes the generated transfers to a file and posts nothing")
+    @Option(names = "--out", description = "writes the generated transfers to a file and posts nothing")
     Optional<Path> out = Optional.empty();
 
     void check() throws VerbFailure {
-        if (Stream.of(sample, file.isPresent(), remove, liveSeconds != 0).filter(is -> is).count()
+        if (Stream.of(sample, file.isPresent(), remove, liveSeconds != 0)
+                        .filter(is -> is)
+                        .count()
                 > 1) {
-            throw new VerbFailure(
-                    ExitCode.USAGE, "use only one of FILE.csv, --sample, --live and --remove");
+            throw new VerbFailure(ExitCode.USAGE, "use only one of FILE.csv, --sample, --live and --remove");
         }
         if (!sample
                 && file.isEmpty()

@@ -61,7 +61,8 @@ final class DemoProgress {
         StringBuilder text = new StringBuilder(100);
         text.append(String.format(Locale.ROOT, "%d of %d, %.0f/s", tally.all(), total, rate()));
         tally.refusals()
-                .forEach((code, count) -> text.append(", ").append(code).append(' ').append(count));
+                .forEach((code, count) ->
+                        text.append(", ").append(code).append(' ').append(count));
         return text.toString();
     }
 }

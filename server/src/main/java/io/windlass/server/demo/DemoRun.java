@@ -59,14 +59,12 @@ final class DemoRun {
     record Result(long accounts, VerdictCounts opened, VerdictCounts posted, double rate) {
         /** Whether everything got an answer. */
         boolean isDelivered() {
-            return opened.count(Verdict.Kind.UNDELIVERED) == 0
-                    && posted.count(Verdict.Kind.UNDELIVERED) == 0;
+            return opened.count(Verdict.Kind.UNDELIVERED) == 0 && posted.count(Verdict.Kind.UNDELIVERED) == 0;
         }
     }
 
     /** Opens and posts everything; waits for the end. */
-    Result run(Path file, PaymentFormat format, Set<String> externals)
-            throws IOException, InterruptedException {
+    Result run(Path file, PaymentFormat format, Set<String> externals) throws IOException, InterruptedException {
         FileAccounts accounts = FileAccounts.of(file, format, externals);
         VerdictCounts opened = new VerdictCounts();
         int count = accounts.currencies().size();
@@ -94,26 +92,17 @@ final class DemoRun {
         return new Result(count, opened, posted, posting.rate());
     }
 
-    private void open(FileAccounts accounts, String account, VerdictCounts tally)
-            throws InterruptedException {
+    private void open(FileAccounts accounts, String account, VerdictCounts tally) throws InterruptedException {
         if (stopped) {
             return;
         }
         String path = "/v1/accounts/" + encode(account);
         window.acquire();
-        loop.runOnContext(
-                now ->
-                        delivery.send(
-                                new RequestSender.Parcel(
-                                        HttpMethod.PUT,
-                                        path,
-                                        accounts.opening(account),
-                                        verdict ->
-                                                ended(
-                                                        "account " + account,
-                                                        () -> "",
-                                                        verdict,
-                                                        tally))));
+        loop.runOnContext(now -> delivery.send(new RequestSender.Parcel(
+                HttpMethod.PUT,
+                path,
+                accounts.opening(account),
+                verdict -> ended("account " + account, () -> "", verdict, tally))));
     }
 
     /** Waits until no request is in flight. */
@@ -122,8 +111,7 @@ final class DemoRun {
         window.release(WINDOW);
     }
 
-    private void ended(
-            String what, Supplier<String> details, Verdict verdict, VerdictCounts tally) {
+    private void ended(String what, Supplier<String> details, Verdict verdict, VerdictCounts tally) {
         tally.add(verdict);
         if (verdict.kind() == Verdict.Kind.UNDELIVERED) {
             stopped = true;
@@ -176,19 +164,14 @@ final class DemoRun {
                 return;
             }
             PaymentLine.Transfer transfer = ticket.transfer();
-            JsonObject body =
-                    new JsonObject()
-                            .put("from_account", transfer.from())
-                            .put("to_account", transfer.to())
-                            .put("amount", transfer.amount())
-                            .put("currency", transfer.currency())
-                            .put("transaction_id", transfer.id());
-            delivery.send(
-                    new RequestSender.Parcel(
-                            HttpMethod.POST,
-                            "/v1/transfers",
-                            body,
-                            verdict -> finished(ticket, verdict)));
+            JsonObject body = new JsonObject()
+                    .put("from_account", transfer.from())
+                    .put("to_account", transfer.to())
+                    .put("amount", transfer.amount())
+                    .put("currency", transfer.currency())
+                    .put("transaction_id", transfer.id());
+            delivery.send(new RequestSender.Parcel(
+                    HttpMethod.POST, "/v1/transfers", body, verdict -> finished(ticket, verdict)));
         }
 
         private void finished(TransferOrdering.Ticket ticket, Verdict verdict) {

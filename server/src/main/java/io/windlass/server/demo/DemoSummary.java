@@ -21,7 +21,9 @@ final class DemoSummary {
         line("lines", posted.all());
         line("accepted", posted.count(Verdict.Kind.ACCEPTED));
         line("replayed", posted.count(Verdict.Kind.REPLAYED));
-        line("refused", posted.refusals().values().stream().mapToLong(Long::longValue).sum());
+        line(
+                "refused",
+                posted.refusals().values().stream().mapToLong(Long::longValue).sum());
         posted.refusals().forEach((code, count) -> line("  " + code, count));
         line("undelivered", posted.count(Verdict.Kind.UNDELIVERED));
         out.printf(Locale.ROOT, "%-26s%.0f lines/s%n", "rate", result.rate());

@@ -21,14 +21,11 @@ import java.util.Set;
 record FileAccounts(Map<String, String> currencies, Set<String> externals, long lines) {
 
     /** Reads a whole file. */
-    static FileAccounts of(Path file, PaymentFormat format, Set<String> externals)
-            throws IOException {
+    static FileAccounts of(Path file, PaymentFormat format, Set<String> externals) throws IOException {
         Map<String, String> currencies = new LinkedHashMap<>();
         long lines = 0;
         try (PaymentFile payments = new PaymentFile(file, format)) {
-            for (Optional<PaymentLine> line = payments.next();
-                    line.isPresent();
-                    line = payments.next()) {
+            for (Optional<PaymentLine> line = payments.next(); line.isPresent(); line = payments.next()) {
                 lines++;
                 if (line.get() instanceof PaymentLine.Transfer transfer) {
                     currencies.putIfAbsent(transfer.from(), transfer.currency());
@@ -36,10 +33,9 @@ record FileAccounts(Map<String, String> currencies, Set<String> externals, long 
                 }
             }
         }
-        Set<String> outside =
-                externals.isEmpty() && !currencies.isEmpty()
-                        ? Set.of(currencies.keySet().iterator().next())
-                        : externals;
+        Set<String> outside = externals.isEmpty() && !currencies.isEmpty()
+                ? Set.of(currencies.keySet().iterator().next())
+                : externals;
         return new FileAccounts(currencies, outside, lines);
     }
 
@@ -49,10 +45,9 @@ record FileAccounts(Map<String, String> currencies, Set<String> externals, long 
 
     /** The body that opens an account. */
     JsonObject opening(String account) {
-        JsonObject body =
-                new JsonObject()
-                        .put("currency", currencies.get(account))
-                        .put("kind", isExternal(account) ? "external" : "customer");
+        JsonObject body = new JsonObject()
+                .put("currency", currencies.get(account))
+                .put("kind", isExternal(account) ? "external" : "customer");
         return account.contains(":") ? body.put("affinity", true) : body;
     }
 }

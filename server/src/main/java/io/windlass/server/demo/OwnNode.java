@@ -33,13 +33,10 @@ final class OwnNode implements AutoCloseable {
         command.addAll(List.of("--set", "data.dir=" + directory));
         Path log = directory.resolve("log");
         ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectError(log.toFile());
+                new ProcessBuilder(command).directory(directory.toFile()).redirectError(log.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("WINDLASS_"));
         ServerProcess process =
-                ServerProcess.start(builder)
-                        .orElseThrow(() -> new IOException("the node did not start, see " + log));
+                ServerProcess.start(builder).orElseThrow(() -> new IOException("the node did not start, see " + log));
         return new OwnNode(directory, process);
     }
 

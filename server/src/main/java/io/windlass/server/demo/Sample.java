@@ -67,8 +67,7 @@ final class Sample {
     }
 
     private PaymentLine.Transfer salary() {
-        return fresh(
-                BANK, person((int) ((number - 1) % people)), 150_000 + random.nextInt(250_000));
+        return fresh(BANK, person((int) ((number - 1) % people)), 150_000 + random.nextInt(250_000));
     }
 
     private PaymentLine.Transfer everyday() {
@@ -106,12 +105,7 @@ final class Sample {
     /** Reuses the id of {@code line} with another amount, which the node refuses. */
     private PaymentLine.Transfer changed(PaymentLine.Transfer line) {
         return new PaymentLine.Transfer(
-                number,
-                line.from(),
-                line.to(),
-                amount(1 + random.nextInt(99)),
-                line.currency(),
-                line.id());
+                number, line.from(), line.to(), amount(1 + random.nextInt(99)), line.currency(), line.id());
     }
 
     private String anyone() {

@@ -73,8 +73,6 @@ final class TransferOrdering {
         String payer = transfer.from();
         String source = accounts.isExternal(payer) ? payer + "\n" + transfer.id() : payer;
         String receiver = transfer.to();
-        return accounts.isExternal(receiver) || receiver.equals(payer)
-                ? Set.of(source)
-                : Set.of(source, receiver);
+        return accounts.isExternal(receiver) || receiver.equals(payer) ? Set.of(source) : Set.of(source, receiver);
     }
 }

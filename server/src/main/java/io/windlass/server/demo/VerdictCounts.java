@@ -13,8 +13,7 @@ final class VerdictCounts {
     /** Counts a verdict. */
     synchronized void add(Verdict verdict) {
         kinds.merge(verdict.kind(), 1L, Long::sum);
-        boolean isRefusal =
-                verdict.kind() == Verdict.Kind.REFUSED || verdict.kind() == Verdict.Kind.MALFORMED;
+        boolean isRefusal = verdict.kind() == Verdict.Kind.REFUSED || verdict.kind() == Verdict.Kind.MALFORMED;
         if (isRefusal) {
             refusals.merge(verdict.code(), 1L, Long::sum);
         }

@@ -35,16 +35,7 @@ record BankEntry(
             String party,
             BigDecimal amount,
             String currency) {
-        this(
-                line,
-                date,
-                reference,
-                description,
-                party,
-                amount,
-                BigDecimal.ZERO,
-                currency,
-                Optional.empty());
+        this(line, date, reference, description, party, amount, BigDecimal.ZERO, currency, Optional.empty());
     }
 
     /** The change of the balance. */
@@ -58,8 +49,7 @@ record BankEntry(
         String name = BookImport.shortened(party, PARTY_CHARS_MAX);
         return transfers(
                 account,
-                (amount.signum() < 0 ? "expenses:" : "income:")
-                        + (name.isEmpty() ? "unknown" : name),
+                (amount.signum() < 0 ? "expenses:" : "income:") + (name.isEmpty() ? "unknown" : name),
                 account);
     }
 
@@ -73,13 +63,6 @@ record BankEntry(
     private ImportedTransfer transfer(String from, String to, BigDecimal value) {
         boolean isBack = value.signum() < 0;
         return new ImportedTransfer(
-                line,
-                date,
-                reference,
-                description,
-                isBack ? to : from,
-                isBack ? from : to,
-                value.abs(),
-                currency);
+                line, date, reference, description, isBack ? to : from, isBack ? from : to, value.abs(), currency);
     }
 }

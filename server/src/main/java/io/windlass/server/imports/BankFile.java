@@ -35,8 +35,7 @@ final class BankFile {
     private final char decimal;
     private final DateOrder order;
 
-    private BankFile(BankHeading found, BankRows rows, BankOptions options)
-            throws UnclearFileException {
+    private BankFile(BankHeading found, BankRows rows, BankOptions options) throws UnclearFileException {
         this.options = options;
         this.rows = rows;
         this.signs = new BankSigns(found, rows.bookings(), options);
@@ -55,19 +54,13 @@ final class BankFile {
         }
         this.decimal = mark.found(options.decimal);
         boolean isWise = BankHeading.letters(heading.row().cell(0)).equals("transferwiseid");
-        this.order =
-                options.dates.isPresent()
-                        ? options.dates.get()
-                        : isWise ? DateOrder.DMY : DateOrder.of(dates);
+        this.order = options.dates.isPresent() ? options.dates.get() : isWise ? DateOrder.DMY : DateOrder.of(dates);
     }
 
     /** Reads all bookings; empty if no heading names a date and amounts. */
     static Optional<Book> read(CsvFile csv, BankOptions options) throws IOException {
-        var header =
-                csv.header(
-                        row ->
-                                Optional.of(BankHeading.of(row, options.columns))
-                                        .filter(BankFile::isHeading));
+        var header = csv.header(
+                row -> Optional.of(BankHeading.of(row, options.columns)).filter(BankFile::isHeading));
         if (header.isEmpty()) {
             return Optional.empty();
         }
@@ -75,20 +68,14 @@ final class BankFile {
         for (Map.Entry<Column, String> named : options.columns.entrySet()) {
             if (!named.getValue().isEmpty() && !heading.has(named.getKey())) {
                 throw new UnclearFileException(
-                        heading.row().number(),
-                        "the heading has no column \"" + named.getValue() + "\"");
+                        heading.row().number(), "the heading has no column \"" + named.getValue() + "\"");
             }
         }
         // With columns named by number, the row that was found may be the first booking.
         boolean isBooking = DateOrder.isDate(heading.cell(heading.row(), Column.DATE));
         if (isBooking) {
-            heading =
-                    new BankHeading(
-                            new Row(
-                                    0,
-                                    Collections.nCopies(heading.row().cells().size() + 8, ""),
-                                    true),
-                            heading.places());
+            heading = new BankHeading(
+                    new Row(0, Collections.nCopies(heading.row().cells().size() + 8, ""), true), heading.places());
         }
         BankRows rows = new BankRows(heading, options);
         if (isBooking) {
@@ -111,19 +98,17 @@ final class BankFile {
 
     private Book book() throws UnclearFileException {
         notes.addAll(heading.notes());
-        notes.add(
-                "decimal mark: "
-                        + decimal
-                        + ", dates: "
-                        + order
-                        + ", "
-                        + (signs.namesSides() ? "debits" : "negative amounts")
-                        + (options.flips() ? " come in" : " go out"));
+        notes.add("decimal mark: "
+                + decimal
+                + ", dates: "
+                + order
+                + ", "
+                + (signs.namesSides() ? "debits" : "negative amounts")
+                + (options.flips() ? " come in" : " go out"));
         notes.addAll(rows.notes());
         List<BankEntry> entries = choose();
         List<ImportedTransfer> transfers = new ArrayList<>();
-        Map<Long, Row> byLine =
-                rows.bookings().stream().collect(Collectors.toMap(Row::number, row -> row));
+        Map<Long, Row> byLine = rows.bookings().stream().collect(Collectors.toMap(Row::number, row -> row));
         for (BankEntry entry : entries) {
             transfers.addAll(transfers(entry, byLine.get(entry.line())));
         }
@@ -182,7 +167,9 @@ final class BankFile {
             if (WrittenAmount.isFilled(heading.cell(row, Column.FEE))) {
                 boolean isNegative = written(row, Column.FEE).orElseThrow().isNegative();
                 all.add(isNegative);
-                if (signs.value(amounts.get(i), BankOptions.Minus.IGNORED, decimal).signum() > 0) {
+                if (signs.value(amounts.get(i), BankOptions.Minus.IGNORED, decimal)
+                                .signum()
+                        > 0) {
                     onIncome.add(isNegative);
                 }
             }
@@ -191,10 +178,7 @@ final class BankFile {
             return List.of(options.chargedFee.orElse(BankOptions.ChargedFee.POSITIVE));
         }
         return onIncome.size() == 1 && (all.size() == 1 || !onIncome.contains(true))
-                ? List.of(
-                        onIncome.contains(true)
-                                ? BankOptions.ChargedFee.NEGATIVE
-                                : BankOptions.ChargedFee.POSITIVE)
+                ? List.of(onIncome.contains(true) ? BankOptions.ChargedFee.NEGATIVE : BankOptions.ChargedFee.POSITIVE)
                 : List.of(BankOptions.ChargedFee.POSITIVE, BankOptions.ChargedFee.NEGATIVE);
     }
 
@@ -204,17 +188,16 @@ final class BankFile {
         for (int i = 0; i < amounts.size(); i++) {
             Row row = rows.bookings().get(i);
             BigDecimal amount = signs.value(amounts.get(i), minus, decimal);
-            entries.add(
-                    new BankEntry(
-                            row.number(),
-                            order.read(row.number(), heading.cell(row, Column.DATE)),
-                            heading.cell(row, Column.REFERENCE),
-                            heading.cell(row, Column.DESCRIPTION),
-                            heading.cell(row, Column.PARTY),
-                            amount,
-                            fee(row, amount, charged),
-                            currency(row, amounts.get(i).amount()),
-                            value(row, Column.BALANCE)));
+            entries.add(new BankEntry(
+                    row.number(),
+                    order.read(row.number(), heading.cell(row, Column.DATE)),
+                    heading.cell(row, Column.REFERENCE),
+                    heading.cell(row, Column.DESCRIPTION),
+                    heading.cell(row, Column.PARTY),
+                    amount,
+                    fee(row, amount, charged),
+                    currency(row, amounts.get(i).amount()),
+                    value(row, Column.BALANCE)));
         }
         if (entries.size() > 1
                 && entries.get(0).date().isAfter(entries.get(entries.size() - 1).date())) {
@@ -223,11 +206,9 @@ final class BankFile {
         return entries;
     }
 
-    private BigDecimal fee(Row row, BigDecimal amount, BankOptions.ChargedFee charged)
-            throws UnclearFileException {
+    private BigDecimal fee(Row row, BigDecimal amount, BankOptions.ChargedFee charged) throws UnclearFileException {
         BigDecimal fee = value(row, Column.FEE).orElse(BigDecimal.ZERO);
-        Optional<BigDecimal> net =
-                heading.has(Column.FEE) ? value(row, Column.NET) : Optional.empty();
+        Optional<BigDecimal> net = heading.has(Column.FEE) ? value(row, Column.NET) : Optional.empty();
         if (net.isEmpty() || options.chargedFee.isPresent()) {
             return switch (charged) {
                 case POSITIVE -> fee;
@@ -274,8 +255,7 @@ final class BankFile {
                         + " does not follow from the rows before it"
                         + (RunningBalance.misfit(entries, -1).isEmpty()
                                 ? "; use --flip if positive amounts go out"
-                                : "; a row is missing or misread. --column balance= leaves"
-                                        + " out this check"));
+                                : "; a row is missing or misread. --column balance= leaves" + " out this check"));
     }
 
     private static boolean isOneDay(List<BankEntry> entries) {
@@ -284,8 +264,9 @@ final class BankFile {
 
     /** The balance in the only row of a kind; empty if there is none, or several. */
     private Optional<BigDecimal> stated(Predicate<String> isKind) throws UnclearFileException {
-        List<Row> found =
-                rows.balances().stream().filter(row -> rows.texts(row).anyMatch(isKind)).toList();
+        List<Row> found = rows.balances().stream()
+                .filter(row -> rows.texts(row).anyMatch(isKind))
+                .toList();
         if (found.size() != 1) {
             return Optional.empty();
         }
@@ -310,10 +291,9 @@ final class BankFile {
     }
 
     private String currency(Row row, WrittenAmount amount) throws UnclearFileException {
-        return amount.currency(
-                Optional.of(heading.cell(row, Column.CURRENCY))
-                        .filter(code -> !code.isEmpty())
-                        .or(heading::currency)
-                        .or(() -> options.currency));
+        return amount.currency(Optional.of(heading.cell(row, Column.CURRENCY))
+                .filter(code -> !code.isEmpty())
+                .or(heading::currency)
+                .or(() -> options.currency));
     }
 }

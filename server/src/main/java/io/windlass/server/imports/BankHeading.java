@@ -29,49 +29,38 @@ record BankHeading(Row row, Map<Column, Integer> places) {
      * before it find no date or no amount.
      */
     enum Column {
-        DATE(
-                "bookingdate postingdate postdate posteddate buchungstag buchungsdatum "
-                        + "buchung date datum fecha transactiondate dateopération completeddate "
-                        + "starteddate valuedate wertstellung datetime timestamp time | created "
-                        + "createdutc createddate transdate txndate dateposted data dato "
-                        + "transactiedatum boekdatum bokföringsdag dateoperation datedopération "
-                        + "fechaoperación belegdatum valuta valutadatum"),
-        AMOUNT(
-                "amount transactionamount betrag umsatz bedrag montant importe value | gross "
-                        + "brutto brut bruto importo valor belopp beløb beløp kwota summa"),
-        DEBIT(
-                "debit debitamount withdrawal withdrawals paidout moneyout soll débit belastung "
-                        + "| debits outflow lastschrift ausgang debet cargo uscite"
-                        + " withdrawalamount"),
-        CREDIT(
-                "credit creditamount deposit deposits paidin moneyin haben crédit gutschrift "
-                        + "| credits inflow eingang abono entrate depositamount"),
-        SIDE(
-                "debitcredit creditdebit creditdebitindicator drcr crdr dc cd sollhaben"
-                        + " sh afbij direction"),
+        DATE("bookingdate postingdate postdate posteddate buchungstag buchungsdatum "
+                + "buchung date datum fecha transactiondate dateopération completeddate "
+                + "starteddate valuedate wertstellung datetime timestamp time | created "
+                + "createdutc createddate transdate txndate dateposted data dato "
+                + "transactiedatum boekdatum bokföringsdag dateoperation datedopération "
+                + "fechaoperación belegdatum valuta valutadatum"),
+        AMOUNT("amount transactionamount betrag umsatz bedrag montant importe value | gross "
+                + "brutto brut bruto importo valor belopp beløb beløp kwota summa"),
+        DEBIT("debit debitamount withdrawal withdrawals paidout moneyout soll débit belastung "
+                + "| debits outflow lastschrift ausgang debet cargo uscite"
+                + " withdrawalamount"),
+        CREDIT("credit creditamount deposit deposits paidin moneyin haben crédit gutschrift "
+                + "| credits inflow eingang abono entrate depositamount"),
+        SIDE("debitcredit creditdebit creditdebitindicator drcr crdr dc cd sollhaben" + " sh afbij direction"),
         TYPE("type transactiontype typ"),
         FEE("fee | gebühr frais"),
         /** The amount less the fee. */
         NET("net netto"),
-        BALANCE(
-                "runningbalance balance runningbal saldo saldonachbuchung solde guthaben "
-                        + "kontostand saldonamutatie"),
+        BALANCE("runningbalance balance runningbal saldo saldonachbuchung solde guthaben "
+                + "kontostand saldonamutatie"),
         STATUS("status state transactionstatus bookingstatus paymentstatus buchungsstatus"),
         /** PayPal's word on whether a row has changed the balance. */
         IMPACT("balanceimpact auswirkungaufguthaben"),
         CURRENCY("currency ccy currencycode währung waehrung devise moneda"),
-        PARTY(
-                "counterparty counterpartyname payee partnername merchant name "
-                        + "beguenstigterzahlungspflichtiger auftraggeberempfänger empfänger "
-                        + "naamomschrijving | nom customername"),
-        DESCRIPTION(
-                "description transactiondescription memo verwendungszweck purpose "
-                        + "narrative details paymentreference mededelingen omschrijving libellé "
-                        + "concepto buchungstext | itemtitle subject beschreibung"
-                        + " descrizione text"),
-        REFERENCE(
-                "transactionid id reference ref endtoendid | balancetransactionid "
-                        + "transaktionscode"),
+        PARTY("counterparty counterpartyname payee partnername merchant name "
+                + "beguenstigterzahlungspflichtiger auftraggeberempfänger empfänger "
+                + "naamomschrijving | nom customername"),
+        DESCRIPTION("description transactiondescription memo verwendungszweck purpose "
+                + "narrative details paymentreference mededelingen omschrijving libellé "
+                + "concepto buchungstext | itemtitle subject beschreibung"
+                + " descrizione text"),
+        REFERENCE("transactionid id reference ref endtoendid | balancetransactionid " + "transaktionscode"),
         FROM("from fromaccount"),
         TO("to toaccount"),
         /** Stripe's list of payments has refunds without their dates. */
@@ -118,9 +107,7 @@ record BankHeading(Row row, Map<Column, Integer> places) {
             } else if (!given.isEmpty() && cells.contains(letters(given))) {
                 places.put(
                         column,
-                        row.cells().contains(given)
-                                ? row.cells().indexOf(given)
-                                : cells.indexOf(letters(given)));
+                        row.cells().contains(given) ? row.cells().indexOf(given) : cells.indexOf(letters(given)));
             }
         }
         return new BankHeading(row, places);
@@ -138,18 +125,16 @@ record BankHeading(Row row, Map<Column, Integer> places) {
     List<String> notes() {
         return IntStream.range(0, row.cells().size())
                 .filter(place -> row.number() > 0 || places.containsValue(place))
-                .mapToObj(
-                        place ->
-                                "column "
-                                        + (place + 1)
-                                        + " \""
-                                        + row.cell(place)
-                                        + "\": "
-                                        + places.entrySet().stream()
-                                                .filter(one -> one.getValue() == place)
-                                                .map(one -> one.getKey().word())
-                                                .findFirst()
-                                                .orElse("not read"))
+                .mapToObj(place -> "column "
+                        + (place + 1)
+                        + " \""
+                        + row.cell(place)
+                        + "\": "
+                        + places.entrySet().stream()
+                                .filter(one -> one.getValue() == place)
+                                .map(one -> one.getKey().word())
+                                .findFirst()
+                                .orElse("not read"))
                 .toList();
     }
 
@@ -169,16 +154,11 @@ record BankHeading(Row row, Map<Column, Integer> places) {
     /** The currency in a column name such as {@code Amount (EUR)}. */
     Optional<String> currency() {
         Matcher unit = UNIT.matcher(cell(row, has(Column.AMOUNT) ? Column.AMOUNT : Column.DEBIT));
-        return unit.find()
-                ? Optional.of(unit.group(unit.group(1) == null ? 2 : 1))
-                : Optional.empty();
+        return unit.find() ? Optional.of(unit.group(unit.group(1) == null ? 2 : 1)) : Optional.empty();
     }
 
     static String letters(String name) {
         String usual = Normalizer.normalize(name, Normalizer.Form.NFKC);
-        return UNIT.matcher(usual)
-                .replaceFirst("")
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("[^\\p{L}\\p{N}]", "");
+        return UNIT.matcher(usual).replaceFirst("").toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}]", "");
     }
 }

@@ -15,16 +15,10 @@ final class BankOptions {
             description = "the account that a bank's CSV is about (${DEFAULT-VALUE})")
     String account = "assets:bank";
 
-    @Option(
-            names = "--currency",
-            paramLabel = "CODE",
-            description = "of amounts without one, or with a sign such as $")
+    @Option(names = "--currency", paramLabel = "CODE", description = "of amounts without one, or with a sign such as $")
     Optional<String> currency = Optional.empty();
 
-    @Option(
-            names = "--decimal",
-            paramLabel = ".|,",
-            description = "if the amounts do not tell what 1.250 means")
+    @Option(names = "--decimal", paramLabel = ".|,", description = "if the amounts do not tell what 1.250 means")
     Optional<Character> decimal = Optional.empty();
 
     @Option(
@@ -36,11 +30,10 @@ final class BankOptions {
     @Option(
             names = "--column",
             paramLabel = "ROLE=NAME",
-            description =
-                    "the column for a role, by its name or number; ROLE= reads none."
-                            + " Roles: date, amount, debit, credit, side, fee, net, balance,"
-                            + " status,"
-                            + " currency, party, description, reference, from, to")
+            description = "the column for a role, by its name or number; ROLE= reads none."
+                    + " Roles: date, amount, debit, credit, side, fee, net, balance,"
+                    + " status,"
+                    + " currency, party, description, reference, from, to")
     Map<BankHeading.Column, String> columns = new EnumMap<>(BankHeading.Column.class);
 
     @Option(

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /** The rows of a bank's table, sorted into bookings, stated balances and the rest. */
 final class BankRows {
-    private static final Pattern TOTAL =
-            Pattern.compile("(?is).*(total|\\bsum|balance|saldo|kontostand).*");
+    private static final Pattern TOTAL = Pattern.compile("(?is).*(total|\\bsum|balance|saldo|kontostand).*");
 
     /** Columns for any remark, in which some banks give the status. */
     private static final Set<String> REMARKS = Set.of("info", "result");
@@ -55,19 +54,15 @@ final class BankRows {
         }
         if (row.cells().size() > heading.row().cells().size()) {
             throw new UnclearFileException(
-                    row.number(),
-                    "more cells than the heading has; a cell with the separator needs quotes");
+                    row.number(), "more cells than the heading has; a cell with the separator needs quotes");
         }
         String amounts =
-                heading.cell(row, Column.AMOUNT)
-                        + heading.cell(row, Column.DEBIT)
-                        + heading.cell(row, Column.CREDIT);
+                heading.cell(row, Column.AMOUNT) + heading.cell(row, Column.DEBIT) + heading.cell(row, Column.CREDIT);
         String date = heading.cell(row, Column.DATE);
         boolean isTotal = mentionsTotal(String.join(" ", row.cells()));
-        boolean isNote =
-                amounts.isEmpty()
-                        ? isTotal || !DateOrder.isDate(date)
-                        : isTotal && date.chars().noneMatch(Character::isDigit);
+        boolean isNote = amounts.isEmpty()
+                ? isTotal || !DateOrder.isDate(date)
+                : isTotal && date.chars().noneMatch(Character::isDigit);
         if (row.cells().equals(heading.row().cells())) {
             return;
         }
@@ -78,32 +73,17 @@ final class BankRows {
             refuseSummary(row);
             bookings.add(row);
         } else if (!amounts.isEmpty()) {
-            notes.add(
-                    "line "
-                            + row.number()
-                            + " is not booked: "
-                            + (isNote ? "a total" : status(row)));
+            notes.add("line " + row.number() + " is not booked: " + (isNote ? "a total" : status(row)));
         }
     }
 
     /** The cells that may say what a row is. */
     Stream<String> texts(Row row) {
         return IntStream.range(0, row.cells().size())
-                .filter(
-                        place ->
-                                !heading.places().containsValue(place)
-                                        ? !heading.has(Column.DESCRIPTION)
-                                        : Stream.of(
-                                                        Column.DESCRIPTION,
-                                                        Column.PARTY,
-                                                        Column.TYPE,
-                                                        Column.DATE)
-                                                .anyMatch(
-                                                        column ->
-                                                                heading.places()
-                                                                                .getOrDefault(
-                                                                                        column, -1)
-                                                                        == place))
+                .filter(place -> !heading.places().containsValue(place)
+                        ? !heading.has(Column.DESCRIPTION)
+                        : Stream.of(Column.DESCRIPTION, Column.PARTY, Column.TYPE, Column.DATE)
+                                .anyMatch(column -> heading.places().getOrDefault(column, -1) == place))
                 .mapToObj(row::cell);
     }
 
@@ -114,9 +94,8 @@ final class BankRows {
             return false;
         }
         // In a column named State, two capitals are part of an address.
-        boolean isAddress =
-                status.matches("[A-Z]{2}")
-                        && heading.cell(heading.row(), Column.STATUS).equalsIgnoreCase("state");
+        boolean isAddress = status.matches("[A-Z]{2}")
+                && heading.cell(heading.row(), Column.STATUS).equalsIgnoreCase("state");
         return isAddress
                 || (BankWords.isSide(impact) && heading.has(Column.BALANCE))
                 || BankWords.isBooked(row.number(), status, options);
@@ -150,8 +129,7 @@ final class BankRows {
     private void refuseSummary(Row row) throws UnclearFileException {
         String converted = heading.cell(row, Column.CONVERTED);
         if (WrittenAmount.isFilled(heading.cell(row, Column.REFUNDED))
-                || (!converted.isEmpty()
-                        && !converted.equalsIgnoreCase(heading.cell(row, Column.CURRENCY)))) {
+                || (!converted.isEmpty() && !converted.equalsIgnoreCase(heading.cell(row, Column.CURRENCY)))) {
             throw new UnclearFileException(
                     row.number(),
                     "a list of payments does not tell when a payment was refunded or"

@@ -28,17 +28,16 @@ final class BankSigns {
         boolean isSigned = false;
         for (Row row : rows) {
             String amount = found.cell(row, Column.AMOUNT);
-            isSigned |= !amount.isEmpty() && WrittenAmount.of(row.number(), amount).isNegative();
+            isSigned |=
+                    !amount.isEmpty() && WrittenAmount.of(row.number(), amount).isNegative();
         }
-        this.hasTwoColumns =
-                found.has(Column.DEBIT)
-                        && found.has(Column.CREDIT)
-                        && !isSigned
-                        && !options.columns.containsKey(Column.AMOUNT);
-        this.heading =
-                hasTwoColumns || found.has(Column.SIDE) || options.columns.containsKey(Column.SIDE)
-                        ? found
-                        : withSide(found, isSigned);
+        this.hasTwoColumns = found.has(Column.DEBIT)
+                && found.has(Column.CREDIT)
+                && !isSigned
+                && !options.columns.containsKey(Column.AMOUNT);
+        this.heading = hasTwoColumns || found.has(Column.SIDE) || options.columns.containsKey(Column.SIDE)
+                ? found
+                : withSide(found, isSigned);
     }
 
     /** The heading, with a column that names the sides under any name. */
@@ -48,26 +47,15 @@ final class BankSigns {
 
     /** Single letters may mean anything, so both sides have to occur among them. */
     private BankHeading withSide(BankHeading found, boolean isSigned) throws UnclearFileException {
-        List<Integer> places =
-                IntStream.range(0, found.row().cells().size())
-                        .filter(
-                                place ->
-                                        place == found.places().getOrDefault(Column.TYPE, -1)
-                                                || (!isSigned
-                                                        && !found.places().containsValue(place)))
-                        .filter(
-                                place ->
-                                        rows.stream()
-                                                .allMatch(row -> BankWords.isSide(row.cell(place))))
-                        .filter(
-                                place ->
-                                        found.places().containsValue(place)
-                                                || rows.stream()
-                                                        .allMatch(
-                                                                row -> row.cell(place).length() > 2)
-                                                || sides(place).stream().distinct().count() == 2)
-                        .boxed()
-                        .toList();
+        List<Integer> places = IntStream.range(0, found.row().cells().size())
+                .filter(place -> place == found.places().getOrDefault(Column.TYPE, -1)
+                        || (!isSigned && !found.places().containsValue(place)))
+                .filter(place -> rows.stream().allMatch(row -> BankWords.isSide(row.cell(place))))
+                .filter(place -> found.places().containsValue(place)
+                        || rows.stream().allMatch(row -> row.cell(place).length() > 2)
+                        || sides(place).stream().distinct().count() == 2)
+                .boxed()
+                .toList();
         if (places.stream().map(this::sides).distinct().count() > 1) {
             throw new UnclearFileException(
                     found.row().number(),
@@ -86,9 +74,7 @@ final class BankSigns {
 
     /** Refuses positive amounts that something in the file calls spending. */
     private void refuseUnsigned(BankHeading found, boolean isSigned) throws UnclearFileException {
-        if (options.flip != null
-                || found.has(Column.NET)
-                || (found.has(Column.FROM) && found.has(Column.TO))) {
+        if (options.flip != null || found.has(Column.NET) || (found.has(Column.FROM) && found.has(Column.TO))) {
             return;
         }
         long positive = 0;
@@ -98,18 +84,13 @@ final class BankSigns {
             }
             positive++;
             String type = found.cell(row, Column.TYPE);
-            boolean isSpending =
-                    BankWords.isOut(type)
-                            || (!isSigned
-                                    && !found.has(Column.BALANCE)
-                                    && IntStream.range(0, row.cells().size())
-                                            .filter(
-                                                    place ->
-                                                            !found.places().containsValue(place)
-                                                                    || row.cell(place).equals(type))
-                                            .anyMatch(
-                                                    place ->
-                                                            BankWords.isSpending(row.cell(place))));
+            boolean isSpending = BankWords.isOut(type)
+                    || (!isSigned
+                            && !found.has(Column.BALANCE)
+                            && IntStream.range(0, row.cells().size())
+                                    .filter(place -> !found.places().containsValue(place)
+                                            || row.cell(place).equals(type))
+                                    .anyMatch(place -> BankWords.isSpending(row.cell(place))));
             if (isSpending) {
                 throw new UnclearFileException(
                         row.number(),
@@ -121,8 +102,7 @@ final class BankSigns {
         if (found.has(Column.CARD) && 2 * positive > rows.size()) {
             throw new UnclearFileException(
                     found.row().number(),
-                    "most amounts of this card are positive; use --flip if they are"
-                            + " charges, else --no-flip");
+                    "most amounts of this card are positive; use --flip if they are" + " charges, else --no-flip");
         }
     }
 
@@ -135,21 +115,17 @@ final class BankSigns {
             boolean isDebit = WrittenAmount.isFilled(heading.cell(row, Column.DEBIT));
             boolean isCredit = WrittenAmount.isFilled(heading.cell(row, Column.CREDIT));
             if (isDebit && isCredit) {
-                throw new UnclearFileException(
-                        row.number(), "both debit and credit have an amount");
+                throw new UnclearFileException(row.number(), "both debit and credit have an amount");
             }
             isDebit |= heading.cell(row, Column.CREDIT).isEmpty();
             return new Sided(
-                    WrittenAmount.of(
-                            row.number(),
-                            heading.cell(row, isDebit ? Column.DEBIT : Column.CREDIT)),
+                    WrittenAmount.of(row.number(), heading.cell(row, isDebit ? Column.DEBIT : Column.CREDIT)),
                     isDebit ? -1 : 1);
         }
         WrittenAmount amount = WrittenAmount.of(row.number(), heading.cell(row, Column.AMOUNT));
         String side = heading.cell(row, Column.SIDE);
         if (heading.has(Column.SIDE) && !BankWords.isSide(side)) {
-            throw new UnclearFileException(
-                    row.number(), "\"" + side + "\" is neither debit nor credit");
+            throw new UnclearFileException(row.number(), "\"" + side + "\" is neither debit nor credit");
         }
         return new Sided(amount, !heading.has(Column.SIDE) ? 0 : BankWords.isOut(side) ? -1 : 1);
     }
@@ -159,39 +135,32 @@ final class BankSigns {
         if (options.minus.isPresent()) {
             return List.of(options.minus.get());
         }
-        long debits =
-                all.stream()
-                        .filter(one -> one.side < 0 && WrittenAmount.isFilled(one.amount.digits()))
-                        .count();
+        long debits = all.stream()
+                .filter(one -> one.side < 0 && WrittenAmount.isFilled(one.amount.digits()))
+                .count();
         long negativeDebits = negative(all, -1);
         long negativeCredits = negative(all, 1);
         if (negativeCredits == 0 && (negativeDebits == 0 || negativeDebits == debits)) {
             return List.of(BankOptions.Minus.IGNORED);
         }
-        boolean isRare =
-                2 * negativeDebits < Math.max(1, debits)
-                        && (negativeCredits == 0 || 2 * negativeCredits < all.size() - debits);
+        boolean isRare = 2 * negativeDebits < Math.max(1, debits)
+                && (negativeCredits == 0 || 2 * negativeCredits < all.size() - debits);
         return isRare ? List.of(BankOptions.Minus.REVERSES) : List.of(BankOptions.Minus.values());
     }
 
     private static long negative(List<Sided> all, int side) {
         return all.stream()
-                .filter(
-                        one ->
-                                one.side == side
-                                        && one.amount.isNegative()
-                                        && WrittenAmount.isFilled(one.amount.digits()))
+                .filter(one ->
+                        one.side == side && one.amount.isNegative() && WrittenAmount.isFilled(one.amount.digits()))
                 .count();
     }
 
     /** The amount of a row, negative if the money goes out. */
     BigDecimal value(Sided row, BankOptions.Minus minus, char decimal) throws UnclearFileException {
         BigDecimal written = row.amount.value(decimal);
-        BigDecimal value =
-                row.side == 0
-                        ? written
-                        : (minus == BankOptions.Minus.IGNORED ? written.abs() : written)
-                                .multiply(BigDecimal.valueOf(row.side));
+        BigDecimal value = row.side == 0
+                ? written
+                : (minus == BankOptions.Minus.IGNORED ? written.abs() : written).multiply(BigDecimal.valueOf(row.side));
         return options.flips() ? value.negate() : value;
     }
 }

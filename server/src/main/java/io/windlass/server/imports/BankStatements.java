@@ -27,41 +27,30 @@ final class BankStatements {
     }
 
     /** Adds a statement of the bank's account {@code account}. */
-    void add(
-            String account,
-            Optional<BigDecimal> opening,
-            List<BankEntry> entries,
-            Optional<BigDecimal> closing)
+    void add(String account, Optional<BigDecimal> opening, List<BankEntry> entries, Optional<BigDecimal> closing)
             throws UnclearFileException {
         accounts.add(account);
         if (accounts.size() > 1) {
             throw new UnclearFileException(
-                    "the file has statements of several accounts, "
-                            + accounts
-                            + "; export each on its own");
+                    "the file has statements of several accounts, " + accounts + "; export each on its own");
         }
         if (opening.isPresent() && closing.isPresent()) {
             RunningBalance.check(opening.get(), entries, closing.get());
             notes.add(
-                    "checked: from "
-                            + opening.get()
-                            + " to "
-                            + closing.get()
-                            + "; the opening balance is not booked");
+                    "checked: from " + opening.get() + " to " + closing.get() + "; the opening balance is not booked");
         }
         for (BankEntry entry : entries) {
-            transfers.addAll(
-                    (options.flips()
-                                    ? new BankEntry(
-                                            entry.line(),
-                                            entry.date(),
-                                            entry.reference(),
-                                            entry.description(),
-                                            entry.party(),
-                                            entry.amount().negate(),
-                                            entry.currency())
-                                    : entry)
-                            .transfers(options.account));
+            transfers.addAll((options.flips()
+                            ? new BankEntry(
+                                    entry.line(),
+                                    entry.date(),
+                                    entry.reference(),
+                                    entry.description(),
+                                    entry.party(),
+                                    entry.amount().negate(),
+                                    entry.currency())
+                            : entry)
+                    .transfers(options.account));
         }
     }
 

@@ -24,24 +24,20 @@ record Book(List<ImportedTransfer> transfers, List<String> notes) {
         }
         transfers.stream()
                 .limit(SHOWN_MAX)
-                .forEach(
-                        one ->
-                                out.println(
-                                        BookImport.shortened(
-                                                one.date()
-                                                        + " "
-                                                        + one.from()
-                                                        + " -> "
-                                                        + one.to()
-                                                        + " "
-                                                        + one.amount().toPlainString()
-                                                        + " "
-                                                        + one.currency()
-                                                        + " "
-                                                        + one.description(),
-                                                200)));
-        sums.forEach(
-                (account, sum) -> out.println("sum of " + account + ": " + sum.toPlainString()));
+                .forEach(one -> out.println(BookImport.shortened(
+                        one.date()
+                                + " "
+                                + one.from()
+                                + " -> "
+                                + one.to()
+                                + " "
+                                + one.amount().toPlainString()
+                                + " "
+                                + one.currency()
+                                + " "
+                                + one.description(),
+                        200)));
+        sums.forEach((account, sum) -> out.println("sum of " + account + ": " + sum.toPlainString()));
         out.println(BookImport.transfers(transfers.size()) + " would be booked");
     }
 }

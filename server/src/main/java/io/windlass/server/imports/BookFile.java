@@ -20,32 +20,30 @@ final class BookFile {
     private static final String AS_CSV = "; export the data as CSV, camt.053, OFX or MT940";
 
     /** Other kinds of file, by their first bytes. */
-    private static final Map<String, String> OTHERS =
-            Map.of(
-                    "PK\u0003\u0004",
-                    "a spreadsheet or a ZIP archive",
-                    "\u00d0\u00cf\u0011\u00e0",
-                    "an Excel workbook",
-                    "%PDF",
-                    "a PDF document",
-                    "\u001f\u008b",
-                    "compressed with gzip",
-                    "!Type",
-                    "in Quicken's QIF",
-                    "!Account",
-                    "in Quicken's QIF",
-                    "SQLite",
-                    "a database",
-                    "\u0089PNG",
-                    "a picture",
-                    "\u00ff\u00d8\u00ff",
-                    "a picture");
+    private static final Map<String, String> OTHERS = Map.of(
+            "PK\u0003\u0004",
+            "a spreadsheet or a ZIP archive",
+            "\u00d0\u00cf\u0011\u00e0",
+            "an Excel workbook",
+            "%PDF",
+            "a PDF document",
+            "\u001f\u008b",
+            "compressed with gzip",
+            "!Type",
+            "in Quicken's QIF",
+            "!Account",
+            "in Quicken's QIF",
+            "SQLite",
+            "a database",
+            "\u0089PNG",
+            "a picture",
+            "\u00ff\u00d8\u00ff",
+            "a picture");
 
     private BookFile() {}
 
     /** The transfers of a file, at least one; empty if it has businesses. */
-    static Optional<Book> read(Path file, Optional<Charset> encoding, BankOptions options)
-            throws IOException {
+    static Optional<Book> read(Path file, Optional<Charset> encoding, BankOptions options) throws IOException {
         String beginning;
         try (InputStream bytes = Files.newInputStream(file)) {
             beginning = new String(bytes.readNBytes(BEGINNING_BYTES), StandardCharsets.ISO_8859_1);
@@ -55,25 +53,19 @@ final class BookFile {
                 throw new UnclearFileException("the file is " + other.getValue() + AS_CSV);
             }
         }
-        Optional<Book> book =
-                CamtFile.isOne(beginning.replace("\0", ""))
-                        ? Optional.of(CamtFile.read(file, options))
-                        : text(
-                                file,
-                                encoding.isPresent()
-                                        ? encoding.get()
-                                        : FileEncoding.orWindows1252(file),
-                                options);
+        Optional<Book> book = CamtFile.isOne(beginning.replace("\0", ""))
+                ? Optional.of(CamtFile.read(file, options))
+                : text(file, encoding.isPresent() ? encoding.get() : FileEncoding.orWindows1252(file), options);
         if (book.isPresent() && book.get().transfers().isEmpty()) {
             throw new UnclearFileException("the file has nothing to book");
         }
         return book;
     }
 
-    private static Optional<Book> text(Path file, Charset charset, BankOptions options)
-            throws IOException {
+    private static Optional<Book> text(Path file, Charset charset, BankOptions options) throws IOException {
         String text = new String(Files.readAllBytes(file), charset).replace("\uFEFF", "");
-        String beginning = text.substring(0, Math.min(text.length(), BEGINNING_BYTES)).strip();
+        String beginning =
+                text.substring(0, Math.min(text.length(), BEGINNING_BYTES)).strip();
         if (text.isBlank()) {
             throw new UnclearFileException("the file is empty");
         }
@@ -90,8 +82,7 @@ final class BookFile {
             return Optional.empty();
         }
         if (beginning.startsWith("<")) {
-            throw new UnclearFileException(
-                    "the file is HTML, or XML other than camt and OFX" + AS_CSV);
+            throw new UnclearFileException("the file is HTML, or XML other than camt and OFX" + AS_CSV);
         }
         if (beginning.matches("(?s)\u001e?[\\[{]\\s*[\\[{\"\\]}].*")) {
             if (!BusinessImport.hasPlaces(text)) {
@@ -113,17 +104,9 @@ final class BookFile {
         return book;
     }
 
-    private static UnclearFileException unknownTable(CsvFile csv, BankOptions options)
-            throws IOException {
-        var header =
-                csv.header(
-                        row ->
-                                Optional.of(BankHeading.of(row, options.columns))
-                                        .filter(
-                                                one ->
-                                                        row.cells().size() > 1
-                                                                && (one.has(Column.DATE)
-                                                                        || one.hasAmounts())));
+    private static UnclearFileException unknownTable(CsvFile csv, BankOptions options) throws IOException {
+        var header = csv.header(row -> Optional.of(BankHeading.of(row, options.columns))
+                .filter(one -> row.cells().size() > 1 && (one.has(Column.DATE) || one.hasAmounts())));
         if (header.isPresent()) {
             BankHeading heading = header.get().columns();
             String role = heading.has(Column.DATE) ? "amount" : "date";
@@ -137,20 +120,16 @@ final class BookFile {
                             + role
                             + "=NAME");
         }
-        var dated =
-                csv.header(
-                        row ->
-                                row.cells().size() > 1
-                                        ? row.cells().stream().filter(DateOrder::isDate).findFirst()
-                                        : Optional.empty());
+        var dated = csv.header(row -> row.cells().size() > 1
+                ? row.cells().stream().filter(DateOrder::isDate).findFirst()
+                : Optional.empty());
         return dated.isPresent()
                 ? new UnclearFileException(
                         dated.get().row().number(),
                         "no heading above this row names a date and an amount; name the"
                                 + " columns or give their numbers, as in --column date=1 --column"
                                 + " amount=3")
-                : new UnclearFileException(
-                        "the file is no journal and no table with dates and amounts, and"
-                                + " has no businesses with coordinates");
+                : new UnclearFileException("the file is no journal and no table with dates and amounts, and"
+                        + " has no businesses with coordinates");
     }
 }

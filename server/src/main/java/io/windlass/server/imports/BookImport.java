@@ -56,13 +56,13 @@ final class BookImport {
     }
 
     /** Imports and prints the counts; true if no transfer was refused. */
-    boolean run(
-            List<ImportedTransfer> bookings, BiConsumer<JsonObject, String> out, PrintStream err)
+    boolean run(List<ImportedTransfer> bookings, BiConsumer<JsonObject, String> out, PrintStream err)
             throws IOException {
         checkAmounts(bookings);
         refuseOwnJournal(bookings);
-        List<ImportedTransfer> sorted =
-                bookings.stream().sorted(Comparator.comparing(ImportedTransfer::date)).toList();
+        List<ImportedTransfer> sorted = bookings.stream()
+                .sorted(Comparator.comparing(ImportedTransfer::date))
+                .toList();
         for (ImportedTransfer booking : sorted) {
             account(booking.from(), booking.currency());
             account(booking.to(), booking.currency());
@@ -81,9 +81,7 @@ final class BookImport {
                 credited.clear();
             }
             credited.add(account(booking.to(), booking.currency()));
-            batch.add(
-                    new Sending(
-                            booking, occurrences.merge(booking.content(), 1, Integer::sum), 0, 1));
+            batch.add(new Sending(booking, occurrences.merge(booking.content(), 1, Integer::sum), 0, 1));
         }
         send(batch, err);
         bar.show("import", sorted.size(), sorted.size());
@@ -131,12 +129,10 @@ final class BookImport {
             String code = booking.currency();
             if (!scales.containsKey(code)) {
                 throw new UnclearFileException(
-                        booking.line(),
-                        "the node has no currency " + code + "; add it by PUT /v1/currencies");
+                        booking.line(), "the node has no currency " + code + "; add it by PUT /v1/currencies");
             }
             if (booking.amount().stripTrailingZeros().scale() > scales.get(code)) {
-                throw new UnclearFileException(
-                        booking.line(), booking.amount() + " has more decimals than " + code);
+                throw new UnclearFileException(booking.line(), booking.amount() + " has more decimals than " + code);
             }
         }
     }
@@ -144,26 +140,21 @@ final class BookImport {
     /** Refuses the node's own journal: its transfers have other ids and would be booked twice. */
     private void refuseOwnJournal(List<ImportedTransfer> bookings) throws IOException {
         for (JsonObject entry : list("/v1/audit/journal?limit=1", "entries")) {
-            String text =
-                    entry.getString("text").lines().findFirst().orElse("").split(";", 2)[0].strip();
+            String text = entry.getString("text")
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .split(";", 2)[0]
+                    .strip();
             if (bookings.stream()
-                    .anyMatch(
-                            one ->
-                                    text.equals(
-                                            one.date()
-                                                    + " ("
-                                                    + one.reference()
-                                                    + ") "
-                                                    + one.description()))) {
-                throw new IOException(
-                        "this journal comes from the node itself, which has all its entries");
+                    .anyMatch(one -> text.equals(one.date() + " (" + one.reference() + ") " + one.description()))) {
+                throw new IOException("this journal comes from the node itself, which has all its entries");
             }
         }
     }
 
     private List<JsonObject> list(String path, String member) throws IOException {
-        JsonObject page =
-                node.get(path).orElseThrow(() -> new IOException("the target has no " + path));
+        JsonObject page = node.get(path).orElseThrow(() -> new IOException("the target has no " + path));
         return page.getJsonArray(member).stream().map(JsonObject.class::cast).toList();
     }
 
@@ -173,9 +164,8 @@ final class BookImport {
      */
     private String account(String name, String currency) throws IOException {
         if (!currencies.containsKey(name)) {
-            String path =
-                    "/v1/accounts/"
-                            + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+            String path = "/v1/accounts/"
+                    + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
             JsonObject opening = JsonObject.of("currency", currency, "kind", "external");
             if (name.contains(":")) {
                 opening.put("affinity", true);
@@ -187,9 +177,7 @@ final class BookImport {
                 customers.add(name);
             }
         }
-        return currencies.get(name).equals(currency)
-                ? name
-                : account(name + ":" + currency, currency);
+        return currencies.get(name).equals(currency) ? name : account(name + ":" + currency, currency);
     }
 
     private void send(List<Sending> batch, PrintStream err) throws IOException {
@@ -199,14 +187,11 @@ final class BookImport {
             for (Sending sending : open) {
                 transfers.add(transfer(sending));
             }
-            JsonArray results =
-                    node.send(
-                                    "POST",
-                                    hasValueDates
-                                            ? "/v1/transfers/dated-batch"
-                                            : "/v1/transfers/batch",
-                                    JsonObject.of("transfers", transfers))
-                            .getJsonArray("results");
+            JsonArray results = node.send(
+                            "POST",
+                            hasValueDates ? "/v1/transfers/dated-batch" : "/v1/transfers/batch",
+                            JsonObject.of("transfers", transfers))
+                    .getJsonArray("results");
             List<Sending> again = new ArrayList<>();
             for (int i = 0; i < open.size(); i++) {
                 settle(open.get(i), results.getJsonObject(i), err).ifPresent(again::add);
@@ -216,21 +201,18 @@ final class BookImport {
     }
 
     /** Counts a result; returns what has to be sent again. */
-    private Optional<Sending> settle(Sending sent, JsonObject result, PrintStream err)
-            throws IOException {
+    private Optional<Sending> settle(Sending sent, JsonObject result, PrintStream err) throws IOException {
         String status = result.getString("status");
         boolean isOld = result.getBoolean("replayed", false) && sent.attempt == 1;
         if (status.equals("PENDING") || result.getInteger("http_status") >= 500) {
             if (sent.attempt == ATTEMPTS_MAX) {
-                throw new IOException(
-                        "line "
-                                + sent.booking.line()
-                                + " has no outcome ("
-                                + result.getString("code", "pending")
-                                + "); import the file again");
+                throw new IOException("line "
+                        + sent.booking.line()
+                        + " has no outcome ("
+                        + result.getString("code", "pending")
+                        + "); import the file again");
             }
-            return Optional.of(
-                    new Sending(sent.booking, sent.occurrence, sent.refusals, sent.attempt + 1));
+            return Optional.of(new Sending(sent.booking, sent.occurrence, sent.refusals, sent.attempt + 1));
         }
         if (status.equals("SUCCEEDED")) {
             known += isOld ? 1 : 0;
@@ -238,11 +220,7 @@ final class BookImport {
         } else if (isOld && sent.refusals < IDS_MAX) {
             return Optional.of(new Sending(sent.booking, sent.occurrence, sent.refusals + 1, 1));
         } else if (++refused <= TROUBLES_MAX) {
-            err.println(
-                    "line "
-                            + sent.booking.line()
-                            + ": "
-                            + result.getString("detail", result.getString("code")));
+            err.println("line " + sent.booking.line() + ": " + result.getString("detail", result.getString("code")));
         }
         return Optional.empty();
     }
@@ -250,25 +228,21 @@ final class BookImport {
     private JsonObject transfer(Sending sending) throws IOException {
         ImportedTransfer booking = sending.booking;
         String name =
-                booking.content()
-                        + "\0"
-                        + sending.occurrence
-                        + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
+                booking.content() + "\0" + sending.occurrence + (sending.refusals == 0 ? "" : "\0" + sending.refusals);
         JsonObject metadata = JsonObject.of("date", booking.date().toString());
         if (!booking.reference().isEmpty()) {
             metadata.put("reference", shortened(booking.reference(), DESCRIPTION_CHARS_MAX));
         }
-        JsonObject transfer =
-                new JsonObject()
-                        .put(
-                                "transaction_id",
-                                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
-                                        .toString())
-                        .put("from_account", account(booking.from(), booking.currency()))
-                        .put("to_account", account(booking.to(), booking.currency()))
-                        .put("amount", booking.amount().stripTrailingZeros().toPlainString())
-                        .put("currency", booking.currency())
-                        .put("metadata", metadata);
+        JsonObject transfer = new JsonObject()
+                .put(
+                        "transaction_id",
+                        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                                .toString())
+                .put("from_account", account(booking.from(), booking.currency()))
+                .put("to_account", account(booking.to(), booking.currency()))
+                .put("amount", booking.amount().stripTrailingZeros().toPlainString())
+                .put("currency", booking.currency())
+                .put("metadata", metadata);
         if (hasValueDates) {
             transfer.put("value_date", booking.date().toString());
         }

@@ -71,15 +71,12 @@ final class CamtFile {
 
     private static BankEntry entry(Element entry, long number) throws UnclearFileException {
         BigDecimal amount = amount(entry);
-        String date =
-                text(entry, "BookgDt").isEmpty() ? text(entry, "ValDt") : text(entry, "BookgDt");
+        String date = text(entry, "BookgDt").isEmpty() ? text(entry, "ValDt") : text(entry, "BookgDt");
         String role = amount.signum() < 0 ? "Cdtr" : "Dbtr";
         List<Element> details = all(entry, "NtryDtls", "TxDtls");
-        String party =
-                details.size() != 1
-                        ? ""
-                        : text(details.get(0), "RltdPties", role, "Nm")
-                                + text(details.get(0), "RltdPties", role, "Pty", "Nm");
+        String party = details.size() != 1
+                ? ""
+                : text(details.get(0), "RltdPties", role, "Nm") + text(details.get(0), "RltdPties", role, "Pty", "Nm");
         String purpose = details.size() == 1 ? text(details.get(0), "RmtInf", "Ustrd") : "";
         return new BankEntry(
                 number,
@@ -101,8 +98,7 @@ final class CamtFile {
         return side.equals("DBIT") ? amount.negate() : amount;
     }
 
-    private static Optional<BigDecimal> balance(Element statement, Set<String> codes)
-            throws UnclearFileException {
+    private static Optional<BigDecimal> balance(Element statement, Set<String> codes) throws UnclearFileException {
         for (Element balance : children(statement, "Bal")) {
             if (codes.contains(text(balance, "Tp", "CdOrPrtry", "Cd"))) {
                 return Optional.of(amount(balance));
@@ -112,9 +108,7 @@ final class CamtFile {
     }
 
     private static String text(Element from, String... path) {
-        return all(from, path).stream()
-                .map(one -> one.getTextContent().strip())
-                .collect(Collectors.joining(" "));
+        return all(from, path).stream().map(one -> one.getTextContent().strip()).collect(Collectors.joining(" "));
     }
 
     private static List<Element> all(Element from, String... path) {

@@ -22,8 +22,7 @@ enum DateOrder {
     private static final String PART = "([0-9]{1,4}|[A-Z]{3,9})";
     private static final Pattern PARTS =
             Pattern.compile(PART + "([-/. ]+)" + PART + "[-/., ]+([0-9]{1,4})(?:[T ,].*)?");
-    private static final Pattern COMPACT =
-            Pattern.compile("^((?:19|20)[0-9]{2})([0-9]{2})([0-9]{2})$");
+    private static final Pattern COMPACT = Pattern.compile("^((?:19|20)[0-9]{2})([0-9]{2})([0-9]{2})$");
 
     /** As in POSIX, 69 is 1969 and 68 is 2068. */
     private static final int PIVOT = 69;
@@ -56,10 +55,7 @@ enum DateOrder {
     LocalDate read(long line, String text) throws UnclearFileException {
         return parse(text)
                 .orElseThrow(
-                        () ->
-                                new UnclearFileException(
-                                        line,
-                                        "\"" + text + "\" is no date; write it like 2026-01-31"));
+                        () -> new UnclearFileException(line, "\"" + text + "\" is no date; write it like 2026-01-31"));
     }
 
     /** A time of day after the date is ignored. */
@@ -84,10 +80,7 @@ enum DateOrder {
             int number = Integer.parseInt(year);
             int century = number < PIVOT ? 2_000 : 1_900;
             return Optional.of(
-                    LocalDate.of(
-                            number < 100 ? century + number : number,
-                            month(month),
-                            Integer.parseInt(day)));
+                    LocalDate.of(number < 100 ? century + number : number, month(month), Integer.parseInt(day)));
         } catch (NumberFormatException | DateTimeException e) {
             return Optional.empty();
         }

@@ -39,9 +39,11 @@ public final class Import extends Subcommand {
     @Parameters(paramLabel = "FILE|URL", arity = "1..*")
     private List<String> sources;
 
-    @Spec private CommandSpec spec;
+    @Spec
+    private CommandSpec spec;
 
-    @Mixin private TargetOptions target;
+    @Mixin
+    private TargetOptions target;
 
     @Option(
             names = "--encoding",
@@ -49,14 +51,14 @@ public final class Import extends Subcommand {
             description = "of the file's text, if it is not UTF-8, UTF-16 or Windows-1252")
     private Optional<Charset> encoding = Optional.empty();
 
-    @Option(
-            names = "--dry-run",
-            description = "show how a file of money is understood, and book nothing")
+    @Option(names = "--dry-run", description = "show how a file of money is understood, and book nothing")
     private boolean isDry;
 
-    @Mixin private BankOptions bank;
+    @Mixin
+    private BankOptions bank;
 
-    @Mixin private PrometheusOptions prometheus;
+    @Mixin
+    private PrometheusOptions prometheus;
 
     @Override
     protected void run() throws IOException, InterruptedException {
@@ -99,19 +101,15 @@ public final class Import extends Subcommand {
         }
         Optional<Book> book = BookFile.read(file, encoding, bank);
         if (isDry) {
-            book.orElseThrow(
-                            () ->
-                                    new IOException(
-                                            "the file has businesses, and --dry-run is for money"))
+            book.orElseThrow(() -> new IOException("the file has businesses, and --dry-run is for money"))
                     .print(terminal().out());
             return;
         }
         NodeApi node = target.connect(terminal());
         PrintStream err = terminal().err();
-        boolean isWhole =
-                book.isPresent()
-                        ? new BookImport(node, bar()).run(book.get().transfers(), this::print, err)
-                        : new BusinessImport(err).run(file, encoding, node, this::print);
+        boolean isWhole = book.isPresent()
+                ? new BookImport(node, bar()).run(book.get().transfers(), this::print, err)
+                : new BusinessImport(err).run(file, encoding, node, this::print);
         if (!isWhole) {
             throw new IOException("the node refused a part of " + file + ", see above");
         }

@@ -26,10 +26,8 @@ import java.util.regex.Pattern;
 final class Journal {
     static final String ADVICE = "; import the output of: hledger print -x --real";
 
-    private static final Pattern HEAD =
-            Pattern.compile(
-                    "([0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})(?:=\\S+)?"
-                            + "(?:\\s+[*!]?\\s*(?:\\(([^)]*)\\))?(.*))?");
+    private static final Pattern HEAD = Pattern.compile(
+            "([0-9]{4}[-/.][0-9]{1,2}[-/.][0-9]{1,2})(?:=\\S+)?" + "(?:\\s+[*!]?\\s*(?:\\(([^)]*)\\))?(.*))?");
     private static final Pattern IGNORED = Pattern.compile("[#*%~].*|(account|payee|tag|P)\\s.*");
     private static final String OTHERS = "*";
     private static final Pattern NAME = Pattern.compile("(?i).*[.](journal|ledger|hledger)");
@@ -54,9 +52,7 @@ final class Journal {
             String before = "";
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 String text = content(line);
-                if (HEAD.matcher(before).matches()
-                        && !before.contains("\t")
-                        && text.matches("\\s+\\P{N}.*")) {
+                if (HEAD.matcher(before).matches() && !before.contains("\t") && text.matches("\\s+\\P{N}.*")) {
                     return true;
                 }
                 before = text.isEmpty() ? before : text;
@@ -80,51 +76,39 @@ final class Journal {
         }
         Map<String, Map<String, BigDecimal>> balances = new HashMap<>();
         int checked = 0;
-        for (JournalTransaction entry :
-                journal.entries.stream()
-                        .sorted(Comparator.comparing(JournalTransaction::date))
-                        .toList()) {
+        for (JournalTransaction entry : journal.entries.stream()
+                .sorted(Comparator.comparing(JournalTransaction::date))
+                .toList()) {
             checked += entry.check(balances, marks, options.currency);
         }
         return new Book(
                 bookings,
-                List.of(
-                        "format: journal, with "
-                                + journal.entries.size()
-                                + " entries; balance assertions checked: "
-                                + checked));
+                List.of("format: journal, with "
+                        + journal.entries.size()
+                        + " entries; balance assertions checked: "
+                        + checked));
     }
 
     /** The decimal mark of each commodity: its declared one, or that of all others together. */
     private ToIntFunction<String> marks() throws UnclearFileException {
         Map<String, DecimalMark> learnt = new HashMap<>();
-        entries.stream()
-                .flatMap(JournalTransaction::amounts)
-                .forEach(
-                        amount -> {
-                            String group =
-                                    formats.containsKey(amount.commodity()) && decimal.isEmpty()
-                                            ? amount.commodity()
-                                            : OTHERS;
-                            // In a journal 1.250 is a fraction, unless something shows that the
-                            // mark is a comma.
-                            if (!amount.digits().matches("[0-9]+[.][0-9]{3}")) {
-                                amount.teach(
-                                        learnt.computeIfAbsent(group, any -> new DecimalMark()),
-                                        "");
-                            }
-                        });
+        entries.stream().flatMap(JournalTransaction::amounts).forEach(amount -> {
+            String group = formats.containsKey(amount.commodity()) && decimal.isEmpty() ? amount.commodity() : OTHERS;
+            // In a journal 1.250 is a fraction, unless something shows that the
+            // mark is a comma.
+            if (!amount.digits().matches("[0-9]+[.][0-9]{3}")) {
+                amount.teach(learnt.computeIfAbsent(group, any -> new DecimalMark()), "");
+            }
+        });
         Map<String, Character> marks = new HashMap<>(decimal.isEmpty() ? formats : Map.of());
         for (Map.Entry<String, DecimalMark> group : learnt.entrySet()) {
             marks.put(
                     group.getKey(),
                     group.getValue()
-                            .found(
-                                    Optional.ofNullable(marks.get(group.getKey()))
-                                            .or(() -> decimal)));
+                            .found(Optional.ofNullable(marks.get(group.getKey()))
+                                    .or(() -> decimal)));
         }
-        return commodity ->
-                marks.getOrDefault(commodity, marks.getOrDefault(OTHERS, decimal.orElse('.')));
+        return commodity -> marks.getOrDefault(commodity, marks.getOrDefault(OTHERS, decimal.orElse('.')));
     }
 
     /**
@@ -136,19 +120,19 @@ final class Journal {
             return;
         }
         Matcher bare = Pattern.compile("(?<=[0-9])[.,](?![0-9])").matcher(sample);
-        WrittenAmount amount =
-                WrittenAmount.of(number, bare.replaceFirst(found -> found.group() + "00"));
+        WrittenAmount amount = WrittenAmount.of(number, bare.replaceFirst(found -> found.group() + "00"));
         String marks = amount.digits().replaceAll("[^.,]", "");
         if (!marks.isEmpty()) {
             char last = marks.charAt(marks.length() - 1);
-            formats.put(
-                    amount.commodity(),
-                    marks.indexOf(last) == marks.length() - 1 ? last : last == '.' ? ',' : '.');
+            formats.put(amount.commodity(), marks.indexOf(last) == marks.length() - 1 ? last : last == '.' ? ',' : '.');
         }
     }
 
     private static String content(String line) {
-        return line.replace("\uFEFF", "").replace('\u00a0', ' ').split(";", 2)[0].stripTrailing();
+        return line.replace("\uFEFF", "")
+                .replace('\u00a0', ' ')
+                .split(";", 2)[0]
+                .stripTrailing();
     }
 
     private void take(long number, String line) throws UnclearFileException {
@@ -159,10 +143,7 @@ final class Journal {
         } else if (isInDirective && line.strip().startsWith("format ")) {
             declare(number, line.strip().substring("format ".length()));
         } else if (!line.isEmpty() && !isInDirective) {
-            open.orElseThrow(
-                            () ->
-                                    new UnclearFileException(
-                                            number, "a posting has no date above it"))
+            open.orElseThrow(() -> new UnclearFileException(number, "a posting has no date above it"))
                     .add(number, line.strip());
         }
     }
@@ -171,13 +152,11 @@ final class Journal {
         Matcher head = HEAD.matcher(line);
         isInDirective = !head.matches();
         if (!isInDirective) {
-            open =
-                    Optional.of(
-                            new JournalTransaction(
-                                    number,
-                                    DateOrder.YMD.read(number, head.group(1)),
-                                    Objects.toString(head.group(2), ""),
-                                    Objects.toString(head.group(3), "").strip()));
+            open = Optional.of(new JournalTransaction(
+                    number,
+                    DateOrder.YMD.read(number, head.group(1)),
+                    Objects.toString(head.group(2), ""),
+                    Objects.toString(head.group(3), "").strip()));
             entries.add(open.get());
         } else if (line.matches("decimal-mark\\s+[.,]")) {
             decimal = Optional.of(line.charAt(line.length() - 1));

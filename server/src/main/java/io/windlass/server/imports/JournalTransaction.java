@@ -60,11 +60,8 @@ final class JournalTransaction {
     /** All amounts that are written in it. */
     Stream<WrittenAmount> amounts() {
         return postings.stream()
-                .flatMap(
-                        posting ->
-                                Stream.concat(
-                                        Stream.of(posting.amount),
-                                        posting.assertion.stream().map(Assertion::balance)));
+                .flatMap(posting -> Stream.concat(
+                        Stream.of(posting.amount), posting.assertion.stream().map(Assertion::balance)));
     }
 
     void add(long number, String text) throws UnclearFileException {
@@ -72,8 +69,7 @@ final class JournalTransaction {
         String rest = parts.length == 1 ? "" : parts[1];
         if (parts[0].startsWith("(") || rest.startsWith("=")) {
             throw new UnclearFileException(
-                    number,
-                    "virtual postings and balance assignments are not supported" + Journal.ADVICE);
+                    number, "virtual postings and balance assignments are not supported" + Journal.ADVICE);
         }
         String account = decoded(parts[0].replaceAll("^\\[(.*)]$", "$1"));
         if (rest.isEmpty()) {
@@ -88,16 +84,12 @@ final class JournalTransaction {
         hasPrice |= rest.contains("@");
         WrittenAmount amount = WrittenAmount.of(number, rest.split("[=@]", 2)[0]);
         String[] stated = rest.split("==?", 2);
-        Optional<Assertion> assertion =
-                stated.length == 1
-                        ? Optional.empty()
-                        : Optional.of(
-                                new Assertion(
-                                        WrittenAmount.of(
-                                                number,
-                                                stated[1].replaceFirst("^\\*", "")
-                                                        .split("@", 2)[0]),
-                                        stated[1].startsWith("*")));
+        Optional<Assertion> assertion = stated.length == 1
+                ? Optional.empty()
+                : Optional.of(new Assertion(
+                        WrittenAmount.of(
+                                number, stated[1].replaceFirst("^\\*", "").split("@", 2)[0]),
+                        stated[1].startsWith("*")));
         postings.add(new Posting(account, amount, assertion));
     }
 
@@ -106,17 +98,13 @@ final class JournalTransaction {
      * Call it after {@link #bookings}, in the order of the dates. Returns the number of assertions.
      */
     int check(
-            Map<String, Map<String, BigDecimal>> balances,
-            ToIntFunction<String> marks,
-            Optional<String> usualCurrency)
+            Map<String, Map<String, BigDecimal>> balances, ToIntFunction<String> marks, Optional<String> usualCurrency)
             throws UnclearFileException {
         int count = 0;
         for (int i = 0; i <= postings.size(); i++) {
             if (i == balancingAt) {
-                rests.forEach(
-                        (currency, rest) ->
-                                balances.computeIfAbsent(currency, any -> new HashMap<>())
-                                        .merge(balancing.orElseThrow(), rest, BigDecimal::add));
+                rests.forEach((currency, rest) -> balances.computeIfAbsent(currency, any -> new HashMap<>())
+                        .merge(balancing.orElseThrow(), rest, BigDecimal::add));
             }
             if (i < postings.size()) {
                 Posting posting = postings.get(i);
@@ -129,9 +117,7 @@ final class JournalTransaction {
                             posting,
                             value(stated, marks),
                             balances.getOrDefault(
-                                    stated.commodity().isEmpty()
-                                            ? currency
-                                            : stated.currency(usualCurrency),
+                                    stated.commodity().isEmpty() ? currency : stated.currency(usualCurrency),
                                     Map.of()));
                     count++;
                 }
@@ -144,11 +130,10 @@ final class JournalTransaction {
             throws UnclearFileException {
         BigDecimal found = balances.getOrDefault(posting.account, BigDecimal.ZERO);
         if (posting.assertion.orElseThrow().isInclusive) {
-            found =
-                    balances.entrySet().stream()
-                            .filter(one -> one.getKey().startsWith(posting.account + ":"))
-                            .map(Map.Entry::getValue)
-                            .reduce(found, BigDecimal::add);
+            found = balances.entrySet().stream()
+                    .filter(one -> one.getKey().startsWith(posting.account + ":"))
+                    .map(Map.Entry::getValue)
+                    .reduce(found, BigDecimal::add);
         }
         if (found.compareTo(stated) != 0) {
             throw new UnclearFileException(
@@ -162,8 +147,7 @@ final class JournalTransaction {
         }
     }
 
-    private static BigDecimal value(WrittenAmount amount, ToIntFunction<String> marks)
-            throws UnclearFileException {
+    private static BigDecimal value(WrittenAmount amount, ToIntFunction<String> marks) throws UnclearFileException {
         return amount.value((char) marks.applyAsInt(amount.commodity()));
     }
 
@@ -173,15 +157,13 @@ final class JournalTransaction {
         for (Posting posting : postings) {
             String currency = posting.amount.currency(usualCurrency);
             BigDecimal value = value(posting.amount, marks);
-            sums.computeIfAbsent(currency, any -> new LinkedHashMap<>())
-                    .merge(posting.account, value, BigDecimal::add);
+            sums.computeIfAbsent(currency, any -> new LinkedHashMap<>()).merge(posting.account, value, BigDecimal::add);
             rests.merge(currency, value.negate(), BigDecimal::add);
         }
         rests.values().removeIf(rest -> rest.signum() == 0);
         if (!rests.isEmpty()) {
             String account = remainderAccount();
-            rests.forEach(
-                    (currency, rest) -> sums.get(currency).merge(account, rest, BigDecimal::add));
+            rests.forEach((currency, rest) -> sums.get(currency).merge(account, rest, BigDecimal::add));
         }
         List<ImportedTransfer> bookings = new ArrayList<>();
         sums.forEach((currency, accounts) -> pair(currency, accounts, bookings));
@@ -190,8 +172,7 @@ final class JournalTransaction {
 
     private String remainderAccount() throws UnclearFileException {
         if (balancing.isPresent() && hasPrice) {
-            throw new UnclearFileException(
-                    line, "an entry with a price needs all its amounts" + Journal.ADVICE);
+            throw new UnclearFileException(line, "an entry with a price needs all its amounts" + Journal.ADVICE);
         }
         boolean isExchange =
                 rests.values().stream().map(BigDecimal::signum).distinct().count() == 2;
@@ -202,8 +183,7 @@ final class JournalTransaction {
     }
 
     /** Matches payers with payees in their order; the sums add up to zero. */
-    private void pair(
-            String currency, Map<String, BigDecimal> sums, List<ImportedTransfer> bookings) {
+    private void pair(String currency, Map<String, BigDecimal> sums, List<ImportedTransfer> bookings) {
         ArrayDeque<String> payers = new ArrayDeque<>();
         ArrayDeque<String> payees = new ArrayDeque<>();
         sums.values().removeIf(sum -> sum.signum() == 0);
@@ -212,9 +192,7 @@ final class JournalTransaction {
             String from = payers.element();
             String to = payees.element();
             BigDecimal amount = sums.get(from).negate().min(sums.get(to));
-            bookings.add(
-                    new ImportedTransfer(
-                            line, date, code, description, from, to, amount, currency));
+            bookings.add(new ImportedTransfer(line, date, code, description, from, to, amount, currency));
             if (sums.merge(from, amount, BigDecimal::add).signum() == 0) {
                 payers.remove();
             }
@@ -227,9 +205,6 @@ final class JournalTransaction {
     /** Undoes the percent-encoding of a node's own journal. */
     private static String decoded(String name) {
         return ESCAPES.matcher(name)
-                .replaceAll(
-                        run ->
-                                Matcher.quoteReplacement(
-                                        URLDecoder.decode(run.group(), StandardCharsets.UTF_8)));
+                .replaceAll(run -> Matcher.quoteReplacement(URLDecoder.decode(run.group(), StandardCharsets.UTF_8)));
     }
 }

@@ -61,8 +61,7 @@ final class Mt940File {
                             : "");
         }
         if (file.opening.isPresent()) {
-            throw new UnclearFileException(
-                    "the last statement has no closing balance (field 62); the file is cut off");
+            throw new UnclearFileException("the last statement has no closing balance (field 62); the file is cut off");
         }
         return file.statements.book();
     }
@@ -93,8 +92,7 @@ final class Mt940File {
 
     private static BigDecimal balance(String value) throws UnclearFileException {
         BigDecimal amount =
-                BankStatements.amount(
-                        Objects.toString(new Field60F(value).getComponent(Field60F.AMOUNT), value));
+                BankStatements.amount(Objects.toString(new Field60F(value).getComponent(Field60F.AMOUNT), value));
         return value.startsWith("D") ? amount.negate() : amount;
     }
 
@@ -103,11 +101,9 @@ final class Mt940File {
         if (opening.isEmpty() || !Set.of("C", "D", "RC", "RD").contains(mark)) {
             throw new UnclearFileException(line, "field 61 is no entry of a statement");
         }
-        BigDecimal amount =
-                BankStatements.amount(Objects.toString(field.getComponent(Field61.AMOUNT), ""));
-        String reference =
-                Objects.toString(field.getComponent(Field61.REFERENCE_FOR_THE_ACCOUNT_OWNER), "")
-                        .replace("NONREF", "");
+        BigDecimal amount = BankStatements.amount(Objects.toString(field.getComponent(Field61.AMOUNT), ""));
+        String reference = Objects.toString(field.getComponent(Field61.REFERENCE_FOR_THE_ACCOUNT_OWNER), "")
+                .replace("NONREF", "");
         boolean hasParts = details.matches("(?s)[0-9]{3}\\?.*");
         return new BankEntry(
                 line,
@@ -121,28 +117,21 @@ final class Mt940File {
 
     /** The day of the booking has no year: it is the one that puts it nearest to the value date. */
     private static LocalDate date(long line, Field61 field) throws UnclearFileException {
-        LocalDate value =
-                DateOrder.YMD.read(
-                        line,
-                        Objects.toString(field.getComponent(Field61.VALUE_DATE), "")
-                                .replaceAll("(..)(..)(..)", "$1-$2-$3"));
+        LocalDate value = DateOrder.YMD.read(
+                line,
+                Objects.toString(field.getComponent(Field61.VALUE_DATE), "").replaceAll("(..)(..)(..)", "$1-$2-$3"));
         String day = Objects.toString(field.getComponent(Field61.ENTRY_DATE), "");
         return IntStream.rangeClosed(-1, 1)
                 .mapToObj(years -> DateOrder.YMD.parse((value.getYear() + years) + day))
                 .flatMap(Optional::stream)
-                .min(
-                        Comparator.comparingLong(
-                                one -> Math.abs(one.toEpochDay() - value.toEpochDay())))
+                .min(Comparator.comparingLong(one -> Math.abs(one.toEpochDay() - value.toEpochDay())))
                 .orElse(value);
     }
 
     private static String parts(String details, int first, int last) {
         return PART.matcher(details.replace("\n", ""))
                 .results()
-                .filter(
-                        part ->
-                                Integer.parseInt(part.group(1)) >= first
-                                        && Integer.parseInt(part.group(1)) <= last)
+                .filter(part -> Integer.parseInt(part.group(1)) >= first && Integer.parseInt(part.group(1)) <= last)
                 .map(part -> part.group(2))
                 .collect(Collectors.joining());
     }

@@ -33,8 +33,7 @@ final class OfxFile {
     }
 
     static boolean isOne(String beginning) {
-        return beginning.toUpperCase(Locale.ROOT).contains("<OFX>")
-                || beginning.contains("OFXHEADER");
+        return beginning.toUpperCase(Locale.ROOT).contains("<OFX>") || beginning.contains("OFXHEADER");
     }
 
     static Book read(String text, BankOptions options) throws UnclearFileException {
@@ -42,7 +41,10 @@ final class OfxFile {
         long line = 1;
         int counted = 0;
         for (Matcher tag = TAG.matcher(text); tag.find(); ) {
-            line += text.substring(counted, tag.start()).chars().filter(one -> one == '\n').count();
+            line += text.substring(counted, tag.start())
+                    .chars()
+                    .filter(one -> one == '\n')
+                    .count();
             counted = tag.start();
             file.take(
                     line,
@@ -71,21 +73,15 @@ final class OfxFile {
             }
             case "/STMTTRN", "/BANKTRANLIST" -> end(line);
             case "/STMTRS", "/CCSTMTRS" -> {
-                statements.add(
-                        statement.getOrDefault("ACCTID", ""),
-                        Optional.empty(),
-                        entries,
-                        Optional.empty());
+                statements.add(statement.getOrDefault("ACCTID", ""), Optional.empty(), entries, Optional.empty());
                 entries.clear();
                 statement.clear();
             }
             case "/OFX" -> hasEnded = true;
             case "INVSTMTRS" ->
-                    throw new UnclearFileException(
-                            line, "this is a statement of securities, which are no money");
+                throw new UnclearFileException(line, "this is a statement of securities, which are no money");
             case "CORRECTFITID" ->
-                    throw new UnclearFileException(
-                            line, "the entry corrects an earlier one; reverse that one by hand");
+                throw new UnclearFileException(line, "the entry corrects an earlier one; reverse that one by hand");
             default -> open.orElse(statement).putIfAbsent(tag, value);
         }
     }
@@ -98,25 +94,18 @@ final class OfxFile {
         open = Optional.empty();
         BigDecimal amount = BankStatements.amount(fields.getOrDefault("TRNAMT", ""));
         if (amount.signum() > 0 && "DEBIT".equals(fields.get("TRNTYPE")) && options.flip == null) {
-            throw new UnclearFileException(
-                    line, "a debit has a positive amount; use --flip or --no-flip");
+            throw new UnclearFileException(line, "a debit has a positive amount; use --flip or --no-flip");
         }
         // Only CURRENCY changes the unit of the amount; ORIGCURRENCY tells what it was converted
         // from.
-        String currency =
-                fields.containsKey("CURRENCY") ? fields.get("CURSYM") : statement.get("CURDEF");
-        entries.add(
-                new BankEntry(
-                        line,
-                        DateOrder.YMD.read(
-                                line,
-                                fields.getOrDefault("DTPOSTED", "")
-                                        .replaceFirst("(?<=^.{8}).*", "")),
-                        fields.getOrDefault("FITID", ""),
-                        fields.getOrDefault("MEMO", ""),
-                        fields.getOrDefault("NAME", ""),
-                        amount,
-                        new WrittenAmount(line, "", false, Objects.toString(currency, ""))
-                                .currency(options.currency)));
+        String currency = fields.containsKey("CURRENCY") ? fields.get("CURSYM") : statement.get("CURDEF");
+        entries.add(new BankEntry(
+                line,
+                DateOrder.YMD.read(line, fields.getOrDefault("DTPOSTED", "").replaceFirst("(?<=^.{8}).*", "")),
+                fields.getOrDefault("FITID", ""),
+                fields.getOrDefault("MEMO", ""),
+                fields.getOrDefault("NAME", ""),
+                amount,
+                new WrittenAmount(line, "", false, Objects.toString(currency, "")).currency(options.currency)));
     }
 }

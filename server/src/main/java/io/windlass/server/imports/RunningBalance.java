@@ -12,36 +12,31 @@ final class RunningBalance {
     private RunningBalance() {}
 
     /** Checks that the entries lead from one balance to the other. */
-    static void check(BigDecimal opening, List<BankEntry> entries, BigDecimal closing)
-            throws UnclearFileException {
+    static void check(BigDecimal opening, List<BankEntry> entries, BigDecimal closing) throws UnclearFileException {
         BigDecimal sum = entries.stream().map(BankEntry::change).reduce(opening, BigDecimal::add);
         if (sum.compareTo(closing) != 0) {
-            throw new UnclearFileException(
-                    "the entries lead from the opening balance "
-                            + opening
-                            + " to "
-                            + sum
-                            + ", but the closing balance is "
-                            + closing);
+            throw new UnclearFileException("the entries lead from the opening balance "
+                    + opening
+                    + " to "
+                    + sum
+                    + ", but the closing balance is "
+                    + closing);
         }
     }
 
     /** Refuses a last entry that reads like a balance and has the value of the closing one. */
-    static void refuseClosingRow(BigDecimal opening, List<BankEntry> entries)
-            throws UnclearFileException {
+    static void refuseClosingRow(BigDecimal opening, List<BankEntry> entries) throws UnclearFileException {
         if (entries.isEmpty()) {
             return;
         }
         BankEntry last = entries.get(entries.size() - 1);
-        BigDecimal before =
-                entries.stream()
-                        .limit(entries.size() - 1L)
-                        .map(BankEntry::change)
-                        .reduce(opening, BigDecimal::add);
+        BigDecimal before = entries.stream()
+                .limit(entries.size() - 1L)
+                .map(BankEntry::change)
+                .reduce(opening, BigDecimal::add);
         if (before.compareTo(last.change()) == 0 && BankRows.mentionsTotal(last.description())) {
             throw new UnclearFileException(
-                    last.line(),
-                    "the amount is the closing balance; remove the line if it is no booking");
+                    last.line(), "the amount is the closing balance; remove the line if it is no booking");
         }
     }
 
@@ -55,10 +50,8 @@ final class RunningBalance {
         Map<String, BigDecimal> balances = new HashMap<>();
         for (BankEntry entry : entries) {
             BigDecimal expected =
-                    balances.computeIfPresent(
-                            entry.currency(), (any, before) -> before.add(entry.change()));
-            Optional<BigDecimal> stated =
-                    entry.balance().map(balance -> sign < 0 ? balance.negate() : balance);
+                    balances.computeIfPresent(entry.currency(), (any, before) -> before.add(entry.change()));
+            Optional<BigDecimal> stated = entry.balance().map(balance -> sign < 0 ? balance.negate() : balance);
             if (stated.isPresent() && expected != null && expected.compareTo(stated.get()) != 0) {
                 return Optional.of(entry);
             }
@@ -77,12 +70,10 @@ final class RunningBalance {
             if (entry.balance().isEmpty()) {
                 return false;
             }
-            BigDecimal after = sign < 0 ? entry.balance().get().negate() : entry.balance().get();
+            BigDecimal after =
+                    sign < 0 ? entry.balance().get().negate() : entry.balance().get();
             open.merge(entry.currency() + after.stripTrailingZeros(), 1, Integer::sum);
-            open.merge(
-                    entry.currency() + after.subtract(entry.change()).stripTrailingZeros(),
-                    -1,
-                    Integer::sum);
+            open.merge(entry.currency() + after.subtract(entry.change()).stripTrailingZeros(), -1, Integer::sum);
         }
         long currencies = entries.stream().map(BankEntry::currency).distinct().count();
         return entries.size() > 2 * currencies

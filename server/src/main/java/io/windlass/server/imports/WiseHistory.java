@@ -21,11 +21,9 @@ record WiseHistory(List<String> names, BankOptions options) {
 
     /** Empty for any other file. */
     static Optional<Book> read(CsvFile csv, BankOptions options) throws IOException {
-        var header =
-                csv.header(
-                        row ->
-                                Optional.of(row.cells().stream().map(BankHeading::letters).toList())
-                                        .filter(names -> names.containsAll(NEEDED)));
+        var header = csv.header(row -> Optional.of(
+                        row.cells().stream().map(BankHeading::letters).toList())
+                .filter(names -> names.containsAll(NEEDED)));
         if (header.isEmpty()) {
             return Optional.empty();
         }
@@ -36,20 +34,17 @@ record WiseHistory(List<String> names, BankOptions options) {
                 transfers.addAll(history.transfers(row.get()));
             }
         }
-        return Optional.of(
-                new Book(
-                        transfers,
-                        List.of(
-                                "format: Wise's list of transfers; OUT books the source"
-                                        + " and its fee, IN the target, NEUTRAL both")));
+        return Optional.of(new Book(
+                transfers,
+                List.of("format: Wise's list of transfers; OUT books the source"
+                        + " and its fee, IN the target, NEUTRAL both")));
     }
 
     private List<ImportedTransfer> transfers(Row row) throws UnclearFileException {
         if (!row.isWhole()) {
             throw new UnclearFileException(row.number(), "the quotes do not match");
         }
-        if (row.cells().isEmpty()
-                || !BankWords.isBooked(row.number(), cell(row, "status"), options)) {
+        if (row.cells().isEmpty() || !BankWords.isBooked(row.number(), cell(row, "status"), options)) {
             return List.of();
         }
         if (cell(row, "status").equalsIgnoreCase("refunded")
@@ -63,19 +58,14 @@ record WiseHistory(List<String> names, BankOptions options) {
             case "OUT" -> side(row, "source", "target").transfers(options.account);
             case "IN" -> side(row, "target", "source").transfers(options.account);
             case "NEUTRAL" ->
-                    Stream.of(side(row, "source", "target"), side(row, "target", "source"))
-                            .flatMap(
-                                    side ->
-                                            side
-                                                    .transfers(
-                                                            options.account,
-                                                            JournalTransaction.CONVERSION,
-                                                            options.account)
-                                                    .stream())
-                            .toList();
+                Stream.of(side(row, "source", "target"), side(row, "target", "source"))
+                        .flatMap(side ->
+                                side
+                                        .transfers(options.account, JournalTransaction.CONVERSION, options.account)
+                                        .stream())
+                        .toList();
             default ->
-                    throw new UnclearFileException(
-                            row.number(), "\"" + cell(row, "direction") + "\" is no direction");
+                throw new UnclearFileException(row.number(), "\"" + cell(row, "direction") + "\" is no direction");
         };
     }
 
@@ -84,10 +74,7 @@ record WiseHistory(List<String> names, BankOptions options) {
         boolean isOut = own.equals("source");
         BigDecimal amount = BankStatements.amount(cell(row, own + "amountafterfees"));
         String fee = isOut ? cell(row, "sourcefeeamount") : "";
-        String date =
-                cell(row, "finishedon").isEmpty()
-                        ? cell(row, "createdon")
-                        : cell(row, "finishedon");
+        String date = cell(row, "finishedon").isEmpty() ? cell(row, "createdon") : cell(row, "finishedon");
         return new BankEntry(
                 row.number(),
                 DateOrder.YMD.read(row.number(), date),

@@ -22,19 +22,15 @@ import java.util.regex.Pattern;
  */
 record WrittenAmount(long line, String digits, boolean isNegative, String commodity) {
     private static final String COMMODITY = "(\"[^\"]+\"|[\\p{L}\\p{Sc}]*)";
-    private static final Pattern FORM =
-            Pattern.compile(
-                    "([-+(]?) *"
-                            + COMMODITY
-                            + " *([-+(]?) *([.,]?[0-9](?:[0-9.,' \u2019]*[0-9])?) *([-+)]?) *"
-                            + COMMODITY
-                            + "\\)?");
-    private static final Map<String, String> SIGNS =
-            Map.of("$", "USD", "€", "EUR", "£", "GBP", "¥", "JPY", "₹", "INR");
+    private static final Pattern FORM = Pattern.compile("([-+(]?) *"
+            + COMMODITY
+            + " *([-+(]?) *([.,]?[0-9](?:[0-9.,' \u2019]*[0-9])?) *([-+)]?) *"
+            + COMMODITY
+            + "\\)?");
+    private static final Map<String, String> SIGNS = Map.of("$", "USD", "€", "EUR", "£", "GBP", "¥", "JPY", "₹", "INR");
 
     static WrittenAmount of(long line, String text) throws UnclearFileException {
-        String usual =
-                Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\u2212\u2013]", "-");
+        String usual = Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\u2212\u2013]", "-");
         Matcher parts = FORM.matcher(usual.strip());
         if (!parts.matches()) {
             throw new UnclearFileException(line, "\"" + text + "\" is no amount");
@@ -45,10 +41,7 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
         return new WrittenAmount(
                 line,
                 parts.group(4).replaceFirst("^(?=[.,])", "0"),
-                signs.contains("-")
-                        || signs.contains("(")
-                        || after.equals("DR")
-                        || after.equals("S"),
+                signs.contains("-") || signs.contains("(") || after.equals("DR") || after.equals("S"),
                 (parts.group(2) + (isSide ? "" : after)).replace("\"", ""));
     }
 
@@ -76,8 +69,7 @@ record WrittenAmount(long line, String digits, boolean isNegative, String commod
         boolean isOpen = List.of("", "$", "¥").contains(commodity);
         String name = isOpen ? usual.orElse(commodity) : commodity;
         if (name.isEmpty()) {
-            throw new UnclearFileException(
-                    line, "the amount has no currency; use --currency EUR, for example");
+            throw new UnclearFileException(line, "the amount has no currency; use --currency EUR, for example");
         }
         return SIGNS.getOrDefault(
                 name, Normalizer.normalize(name, Normalizer.Form.NFKC).toUpperCase(Locale.ROOT));

@@ -20,14 +20,7 @@ final class Contents {
     /** A page; {@code name} is that of its file, without the extension. */
     record Page(String name, String title, String group) {
         private String link(String attributes) {
-            return "<a href=\""
-                    + Markdown.ADDRESS
-                    + name
-                    + "\""
-                    + attributes
-                    + ">"
-                    + title
-                    + "</a>";
+            return "<a href=\"" + Markdown.ADDRESS + name + "\"" + attributes + ">" + title + "</a>";
         }
     }
 
@@ -58,22 +51,17 @@ final class Contents {
     /** The menu as HTML. Only the group of the current page is open; on the index, the first. */
     String menu(Page current) {
         Map<String, List<Page>> groups =
-                pages.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Page::group, LinkedHashMap::new, Collectors.toList()));
+                pages.stream().collect(Collectors.groupingBy(Page::group, LinkedHashMap::new, Collectors.toList()));
         String open = (current.equals(INDEX) ? pages.get(0) : current).group();
         StringBuilder html = new StringBuilder();
-        groups.forEach(
-                (group, members) -> {
-                    html.append(group.equals(open) ? "<details open>" : "<details>");
-                    html.append("<summary>").append(group).append("</summary>\n");
-                    for (Page page : members) {
-                        html.append(
-                                page.link(page.equals(current) ? " aria-current=\"page\"" : ""));
-                    }
-                    html.append("</details>\n");
-                });
+        groups.forEach((group, members) -> {
+            html.append(group.equals(open) ? "<details open>" : "<details>");
+            html.append("<summary>").append(group).append("</summary>\n");
+            for (Page page : members) {
+                html.append(page.link(page.equals(current) ? " aria-current=\"page\"" : ""));
+            }
+            html.append("</details>\n");
+        });
         return html.toString();
     }
 

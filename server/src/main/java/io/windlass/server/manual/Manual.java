@@ -40,39 +40,36 @@ public final class Manual {
         return CONTENTS.find(name).flatMap(page -> cached(name, MediaTypes.HTML, () -> html(page)));
     }
 
-    private static Optional<Asset> cached(
-            String name, CharSequence type, Supplier<Buffer> content) {
-        return Optional.of(
-                FILES.computeIfAbsent(name, key -> new Asset(type.toString(), content.get())));
+    private static Optional<Asset> cached(String name, CharSequence type, Supplier<Buffer> content) {
+        return Optional.of(FILES.computeIfAbsent(name, key -> new Asset(type.toString(), content.get())));
     }
 
     private static Buffer html(Contents.Page page) {
         String body = body(page);
-        return Buffer.buffer(
-                read("page.html")
-                        .toString()
-                        .replace("{title}", page.title())
-                        .replace("{group}", page.group())
-                        .replace("{menu}", CONTENTS.menu(page))
-                        .replace("{neighbours}", CONTENTS.neighbours(page))
-                        .replace("{outline}", outline(Section.of(page, body)))
-                        .replace("{body}", body));
+        return Buffer.buffer(read("page.html")
+                .toString()
+                .replace("{title}", page.title())
+                .replace("{group}", page.group())
+                .replace("{menu}", CONTENTS.menu(page))
+                .replace("{neighbours}", CONTENTS.neighbours(page))
+                .replace("{outline}", outline(Section.of(page, body)))
+                .replace("{body}", body));
     }
 
     /** The links to the sections of a page; none if it has fewer than two. */
     private static String outline(List<Section> sections) {
-        List<Section> listed = sections.stream().filter(section -> section.level() == 2).toList();
+        List<Section> listed =
+                sections.stream().filter(section -> section.level() == 2).toList();
         if (listed.size() < 2) {
             return "";
         }
         return listed.stream()
                 .map(section -> "<a href=\"#" + section.id() + "\">" + section.heading() + "</a>")
-                .collect(
-                        Collectors.joining(
-                                "\n",
-                                "<nav class=\"outline\" aria-label=\"On this page\">"
-                                        + "<details><summary>On this page</summary>\n",
-                                "\n</details></nav>"));
+                .collect(Collectors.joining(
+                        "\n",
+                        "<nav class=\"outline\" aria-label=\"On this page\">"
+                                + "<details><summary>On this page</summary>\n",
+                        "\n</details></nav>"));
     }
 
     private static Buffer searchIndex() {

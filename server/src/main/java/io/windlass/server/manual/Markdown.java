@@ -22,11 +22,10 @@ final class Markdown {
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-    private static final HtmlRenderer RENDERER =
-            HtmlRenderer.builder()
-                    .extensions(EXTENSIONS)
-                    .attributeProviderFactory(context -> Markdown::setAddress)
-                    .build();
+    private static final HtmlRenderer RENDERER = HtmlRenderer.builder()
+            .extensions(EXTENSIONS)
+            .attributeProviderFactory(context -> Markdown::setAddress)
+            .build();
 
     private static final Pattern SESSION =
             Pattern.compile("(?s)<pre><code class=\"language-console\">(.*?)</code></pre>");
@@ -41,10 +40,9 @@ final class Markdown {
 
     /** The HTML of a page. A table can scroll, and a command is apart from its output. */
     static String html(String page) {
-        String html =
-                RENDERER.render(PARSER.parse(page))
-                        .replace("<table>", "<div class=\"scrolls\" tabindex=\"0\"><table>")
-                        .replace("</table>", "</table></div>");
+        String html = RENDERER.render(PARSER.parse(page))
+                .replace("<table>", "<div class=\"scrolls\" tabindex=\"0\"><table>")
+                .replace("</table>", "</table></div>");
         return SESSION.matcher(html).replaceAll(block -> Matcher.quoteReplacement(session(block)));
     }
 

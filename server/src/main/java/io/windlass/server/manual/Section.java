@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
  * @param heading HTML
  * @param body HTML
  */
-record Section(Contents.Page page, int level, String id, String heading, String body)
-        implements Document {
+record Section(Contents.Page page, int level, String id, String heading, String body) implements Document {
     private static final Pattern SECTION =
             Pattern.compile("(?s)<h(\\d) id=\"(.*?)\">(.*?)</h\\1>(.*?)(?=<h\\d id=|\\z)");
 
@@ -22,14 +21,8 @@ record Section(Contents.Page page, int level, String id, String heading, String 
     static List<Section> of(Contents.Page page, String html) {
         return SECTION.matcher(html)
                 .results()
-                .map(
-                        found ->
-                                new Section(
-                                        page,
-                                        Integer.parseInt(found.group(1)),
-                                        found.group(2),
-                                        found.group(3),
-                                        found.group(4)))
+                .map(found -> new Section(
+                        page, Integer.parseInt(found.group(1)), found.group(2), found.group(3), found.group(4)))
                 .toList();
     }
 

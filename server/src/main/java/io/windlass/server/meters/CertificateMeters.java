@@ -20,9 +20,8 @@ public final class CertificateMeters {
     public static void register(MeterRegistry registry, String file) {
         Path path = Path.of(file);
         Gauge.builder("windlass_certificate_end_timestamp_seconds", () -> endSeconds(path))
-                .description(
-                        "Expiry of the first certificate in a file, in seconds"
-                                + " since 1970; 0 if the file cannot be read")
+                .description("Expiry of the first certificate in a file, in seconds"
+                        + " since 1970; 0 if the file cannot be read")
                 .tag("file", file)
                 .register(registry);
     }
@@ -30,8 +29,7 @@ public final class CertificateMeters {
     private static long endSeconds(Path file) {
         try (InputStream pem = Files.newInputStream(file)) {
             long end = Long.MAX_VALUE;
-            for (Certificate one :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
                 Instant notAfter = ((X509Certificate) one).getNotAfter().toInstant();
                 end = Math.min(end, notAfter.getEpochSecond());
             }

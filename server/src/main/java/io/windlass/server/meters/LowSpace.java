@@ -25,15 +25,14 @@ public final class LowSpace {
             return Optional.empty();
         }
         isLow = !isLow;
-        return Optional.of(
-                String.format(
-                        Locale.ROOT,
-                        isLow
-                                ? "the disk of %s is nearly full: %.1f of %.1f GB are free. Writes"
-                                        + " are refused when it is full"
-                                : "the disk of %s has space again: %.1f of %.1f GB are free",
-                        directory,
-                        free / GIGABYTE,
-                        total / GIGABYTE));
+        return Optional.of(String.format(
+                Locale.ROOT,
+                isLow
+                        ? "the disk of %s is nearly full: %.1f of %.1f GB are free. Writes"
+                                + " are refused when it is full"
+                        : "the disk of %s has space again: %.1f of %.1f GB are free",
+                directory,
+                free / GIGABYTE,
+                total / GIGABYTE));
     }
 }

@@ -66,17 +66,14 @@ public final class ProcessMeters {
 
     /** Makes the pauses of the garbage collector a histogram. */
     private static final class PauseBuckets implements MeterFilter {
-        private static final DistributionStatisticConfig BUCKETS =
-                DistributionStatisticConfig.builder()
-                        .serviceLevelObjectives(
-                                DoubleStream.of(PAUSE_MILLIS)
-                                        .map(millis -> millis * NANOS_PER_MILLI)
-                                        .toArray())
-                        .build();
+        private static final DistributionStatisticConfig BUCKETS = DistributionStatisticConfig.builder()
+                .serviceLevelObjectives(DoubleStream.of(PAUSE_MILLIS)
+                        .map(millis -> millis * NANOS_PER_MILLI)
+                        .toArray())
+                .build();
 
         @Override
-        public DistributionStatisticConfig configure(
-                Meter.Id id, DistributionStatisticConfig config) {
+        public DistributionStatisticConfig configure(Meter.Id id, DistributionStatisticConfig config) {
             return id.getName().equals("jvm.gc.pause") ? BUCKETS.merge(config) : config;
         }
     }

@@ -25,21 +25,15 @@ public final class RaftWarnings extends TurboFilter {
 
     /** Starts counting the warnings logged in {@code context}. */
     public static void count(LoggerContext context, MeterRegistry registry) {
-        Counter warnings =
-                Counter.builder("windlass_raft_warnings")
-                        .description("Warnings of the Raft library, which are not printed")
-                        .register(registry);
+        Counter warnings = Counter.builder("windlass_raft_warnings")
+                .description("Warnings of the Raft library, which are not printed")
+                .register(registry);
         context.addTurboFilter(new RaftWarnings(warnings));
     }
 
     @Override
     public FilterReply decide(
-            Marker marker,
-            Logger logger,
-            Level level,
-            String format,
-            Object[] params,
-            Throwable thrown) {
+            Marker marker, Logger logger, Level level, String format, Object[] params, Throwable thrown) {
         if (level == Level.WARN && logger.getName().startsWith(LIBRARY)) {
             warnings.increment();
         }

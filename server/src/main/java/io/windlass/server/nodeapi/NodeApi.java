@@ -41,9 +41,7 @@ public final class NodeApi {
     public record Response(int status, MultiMap headers, Buffer body) {
         /** The body; without members unless it is a JSON object. */
         public JsonObject json() {
-            return body.length() > 0 && body.getByte(0) == '{'
-                    ? body.toJsonObject()
-                    : new JsonObject();
+            return body.length() > 0 && body.getByte(0) == '{' ? body.toJsonObject() : new JsonObject();
         }
 
         /** Whether the key is missing, wrong, or lacks a right. */
@@ -54,9 +52,7 @@ public final class NodeApi {
         /** The reason of a refusal. */
         public String detail() {
             String detail = json().getString("detail", "status " + status);
-            return status == UNAUTHENTICATED
-                    ? detail + "; give an API key with --key or WINDLASS_KEY"
-                    : detail;
+            return status == UNAUTHENTICATED ? detail + "; give an API key with --key or WINDLASS_KEY" : detail;
         }
     }
 
@@ -73,11 +69,9 @@ public final class NodeApi {
                 throw new IOException("there is no file " + authority.get());
             }
             options.setTrustOptions(
-                    new PemTrustOptions()
-                            .addCertValue(Buffer.buffer(Files.readAllBytes(authority.get()))));
+                    new PemTrustOptions().addCertValue(Buffer.buffer(Files.readAllBytes(authority.get()))));
         }
-        this.client =
-                vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
+        this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         this.vertx = vertx;
         this.node = node;
         this.key = key;
@@ -98,17 +92,15 @@ public final class NodeApi {
     }
 
     private Future<Response> request(String method, String path, MultiMap headers, Buffer body) {
-        RequestOptions options =
-                new RequestOptions()
-                        .setMethod(HttpMethod.valueOf(method))
-                        .setAbsoluteURI(node.resolve(path).toASCIIString())
-                        .setTimeout(TIMEOUT_MILLIS);
+        RequestOptions options = new RequestOptions()
+                .setMethod(HttpMethod.valueOf(method))
+                .setAbsoluteURI(node.resolve(path).toASCIIString())
+                .setTimeout(TIMEOUT_MILLIS);
         headers.forEach(header -> options.putHeader(header.getKey(), header.getValue()));
         if (!key.isEmpty()) {
             options.putHeader("Authorization", "Bearer " + key);
         }
-        return client.request(options)
-                .compose(request -> request.send(body).compose(NodeApi::read));
+        return client.request(options).compose(request -> request.send(body).compose(NodeApi::read));
     }
 
     /** The headers of a request whose body and answer have this media type. */
@@ -117,19 +109,16 @@ public final class NodeApi {
     }
 
     private static Future<Response> read(HttpClientResponse response) {
-        return response.body()
-                .map(all -> new Response(response.statusCode(), response.headers(), all));
+        return response.body().map(all -> new Response(response.statusCode(), response.headers(), all));
     }
 
     /** Sends a request and waits for its response. */
-    public Response exchange(String method, String path, String type, Buffer body)
-            throws IOException {
+    public Response exchange(String method, String path, String type, Buffer body) throws IOException {
         return exchange(method, path, headers(type), body);
     }
 
     /** The same with any headers. */
-    public Response exchange(String method, String path, MultiMap headers, Buffer body)
-            throws IOException {
+    public Response exchange(String method, String path, MultiMap headers, Buffer body) throws IOException {
         try {
             return request(method, path, headers, body)
                     .toCompletionStage()
@@ -143,29 +132,19 @@ public final class NodeApi {
     private String failure(Throwable cause) {
         String place = node.getAuthority();
         if (cause instanceof SSLException) {
-            return "TLS with "
-                    + place
-                    + " failed: "
-                    + cause.getMessage()
-                    + "; name the node's authority with --cacert";
+            return "TLS with " + place + " failed: " + cause.getMessage() + "; name the node's authority with --cacert";
         }
         if (cause instanceof ConnectException) {
-            return "nothing answers at "
-                    + place
-                    + "; start a node with windlass serve, or name one with --target";
+            return "nothing answers at " + place + "; start a node with windlass serve, or name one with --target";
         }
         boolean mayNeedTls = node.getScheme().equals("http");
-        return "nothing answers at "
-                + place
-                + (mayNeedTls ? "; a node with TLS needs --target https://" + place : "");
+        return "nothing answers at " + place + (mayNeedTls ? "; a node with TLS needs --target https://" + place : "");
     }
 
     /** Reads a document; empty if there is none. */
     public Optional<JsonObject> get(String path) throws IOException {
         Response response = exchange("GET", path, JSON, Buffer.buffer());
-        return response.status == NOT_FOUND
-                ? Optional.empty()
-                : Optional.of(success(path, response));
+        return response.status == NOT_FOUND ? Optional.empty() : Optional.of(success(path, response));
     }
 
     /** Sends a document and returns the answer; throws if the node refuses it. */

@@ -28,21 +28,17 @@ import java.util.function.Supplier;
  * @param isReachable whether another node is connected
  */
 public record ClusterAdmin(
-        NodeConfig config,
-        NodePartitions partitions,
-        NodeService service,
-        Predicate<String> isReachable)
+        NodeConfig config, NodePartitions partitions, NodeService service, Predicate<String> isReachable)
         implements ClusterRoutes {
     private static final long LOOK_MILLIS = 100;
 
     /** A rebalance waits so long for a node that has just started. */
     private static final int LOOKS_MAX = 50;
 
-    private static final Unavailable NO_LEADER =
-            new Unavailable(
-                    Reason.NO_LEADER,
-                    "the placement has no leader: start the nodes that GET /v1/cluster lists"
-                            + " for it, and send the request again");
+    private static final Unavailable NO_LEADER = new Unavailable(
+            Reason.NO_LEADER,
+            "the placement has no leader: start the nodes that GET /v1/cluster lists"
+                    + " for it, and send the request again");
 
     @Override
     public Document state() {
@@ -60,27 +56,18 @@ public record ClusterAdmin(
         if (!view.isPlaced() && replicas == 0) {
             return Future.succeededFuture(moves(isDryRun, List.of()));
         }
-        var obstacle =
-                RebalanceObstacle.find(
-                        view, config.peers().placement(), service.format().inUse(), isReachable);
+        var obstacle = RebalanceObstacle.find(
+                view, config.peers().placement(), service.format().inUse(), isReachable);
         if (obstacle.isPresent()) {
             return obstacle.get().isPassing() && looks > 0
-                    ? Vertx.currentContext()
-                            .owner()
-                            .timer(LOOK_MILLIS)
-                            .compose(due -> rebalance(isDryRun, looks - 1))
+                    ? Vertx.currentContext().owner().timer(LOOK_MILLIS).compose(due -> rebalance(isDryRun, looks - 1))
                     : Future.succeededFuture(obstacle.get().answer());
         }
         return Vertx.currentContext()
-                .executeBlocking(
-                        () -> moves(isDryRun, view.moves(Planner.rebalance(view, replicas))), false)
-                .compose(
-                        answer ->
-                                isDryRun
-                                        ? Future.succeededFuture(answer)
-                                        : edit(
-                                                now -> Planner.rebalance(now, replicas),
-                                                () -> answer));
+                .executeBlocking(() -> moves(isDryRun, view.moves(Planner.rebalance(view, replicas))), false)
+                .compose(answer -> isDryRun
+                        ? Future.succeededFuture(answer)
+                        : edit(now -> Planner.rebalance(now, replicas), () -> answer));
     }
 
     @Override
@@ -93,17 +80,15 @@ public record ClusterAdmin(
         }
         if (!placement.nodes().containsKey(node) && !config.peers().names().contains(node)) {
             return refuse(
-                    "node", "node must be one of " + String.join(", ", placement.nodes().keySet()));
+                    "node",
+                    "node must be one of " + String.join(", ", placement.nodes().keySet()));
         }
         List<String> active = placement.nodesIn(PlacedNode.State.ACTIVE);
         if (active.equals(List.of(node))) {
             return refuse("node", "node " + node + " is the last one, and cannot be removed");
         }
         // The copies of a node that is down are lost in any case.
-        if (active.contains(node)
-                && active.size() <= placement.replicas()
-                && view().isUp(node)
-                && !isForced) {
+        if (active.contains(node) && active.size() <= placement.replicas() && view().isUp(node) && !isForced) {
             return refuse(
                     "node",
                     "without node "
@@ -112,23 +97,19 @@ public record ClusterAdmin(
                             + placement.replicas()
                             + " replicas: add a node first, or send force=true");
         }
-        Function<ClusterView, Placement> removal =
-                now -> Planner.remove(now.placement(), node, now::isUsable);
+        Function<ClusterView, Placement> removal = now -> Planner.remove(now.placement(), node, now::isUsable);
         List<Move> moves = view().moves(removal.apply(view()));
-        Supplier<Answer> answer =
-                () -> {
-                    ClusterState state = now();
-                    List<String> numbers =
-                            state.numbers().stream()
-                                    .filter(number -> !state.replicas(number).contains(node))
-                                    .map(Object::toString)
-                                    .toList();
-                    return Answer.done(
-                            out -> {
-                                left(node, numbers).write(out);
-                                out.list("moves", ClusterState.moves(moves));
-                            });
-                };
+        Supplier<Answer> answer = () -> {
+            ClusterState state = now();
+            List<String> numbers = state.numbers().stream()
+                    .filter(number -> !state.replicas(number).contains(node))
+                    .map(Object::toString)
+                    .toList();
+            return Answer.done(out -> {
+                left(node, numbers).write(out);
+                out.list("moves", ClusterState.moves(moves));
+            });
+        };
         return isDryRun ? Future.succeededFuture(answer.get()) : edit(removal, answer);
     }
 
@@ -146,12 +127,7 @@ public record ClusterAdmin(
         partitions
                 .placement()
                 .agent()
-                .edit(
-                        change,
-                        isDone ->
-                                home.runOnContext(
-                                        nothing ->
-                                                done.complete(isDone ? answer.get() : NO_LEADER)));
+                .edit(change, isDone -> home.runOnContext(nothing -> done.complete(isDone ? answer.get() : NO_LEADER)));
         return done.future();
     }
 

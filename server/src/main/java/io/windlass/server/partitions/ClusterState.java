@@ -22,11 +22,7 @@ import java.util.stream.Stream;
  * @param isReachable whether another node is connected
  */
 record ClusterState(
-        NodeConfig config,
-        NodePartitions partitions,
-        ClusterView view,
-        int format,
-        Predicate<String> isReachable)
+        NodeConfig config, NodePartitions partitions, ClusterView view, int format, Predicate<String> isReachable)
         implements Document {
     @Override
     public void write(DocumentWriter out) {
@@ -41,12 +37,10 @@ record ClusterState(
                 !moves.isEmpty() || !placement.nodesIn(PlacedNode.State.LEAVING).isEmpty());
         out.list("moves", moves(moves));
         if (view.isPlaced()) {
-            out.object(
-                    "placement",
-                    own -> {
-                        own.number("version", placement.version());
-                        place(own, Placement.OWN_GROUP);
-                    });
+            out.object("placement", own -> {
+                own.number("version", placement.version());
+                place(own, Placement.OWN_GROUP);
+            });
         }
     }
 
@@ -54,15 +48,13 @@ record ClusterState(
     static List<Document> moves(List<Move> moves) {
         return moves.stream()
                 .filter(move -> move.partition() != Placement.OWN_GROUP)
-                .<Document>map(
-                        move ->
-                                out -> {
-                                    out.text("partition", Integer.toString(move.partition()));
-                                    text(out, "from", move.from());
-                                    text(out, "to", move.to());
-                                    out.text("state", state(move));
-                                    out.number("percent", move.percent().orElse(0));
-                                })
+                .<Document>map(move -> out -> {
+                    out.text("partition", Integer.toString(move.partition()));
+                    text(out, "from", move.from());
+                    text(out, "to", move.to());
+                    out.text("state", state(move));
+                    out.number("percent", move.percent().orElse(0));
+                })
                 .toList();
     }
 
@@ -76,10 +68,8 @@ record ClusterState(
     /** The partitions that exist. */
     List<Integer> numbers() {
         return config.groups().all().stream()
-                .filter(
-                        group ->
-                                partitions.groups().contains(group)
-                                        || view.placement().of(group.first()).isPresent())
+                .filter(group -> partitions.groups().contains(group)
+                        || view.placement().of(group.first()).isPresent())
                 .flatMap(group -> group.numbers().stream())
                 .toList();
     }
@@ -92,8 +82,7 @@ record ClusterState(
     }
 
     private List<String> names() {
-        return Stream.concat(
-                        config.peers().names().stream(), view.placement().nodes().keySet().stream())
+        return Stream.concat(config.peers().names().stream(), view.placement().nodes().keySet().stream())
                 .filter(name -> !view.placement().is(name, PlacedNode.State.REMOVED))
                 .distinct()
                 .sorted(Comparator.comparingInt(this::rank))
@@ -109,7 +98,8 @@ record ClusterState(
     private Document node(String name) {
         Optional<PlacementSettings> own =
                 Optional.ofNullable(view.reports().get(name)).map(NodeReport::settings);
-        Optional<PlacedNode> placed = Optional.ofNullable(view.placement().nodes().get(name));
+        Optional<PlacedNode> placed =
+                Optional.ofNullable(view.placement().nodes().get(name));
         return out -> {
             out.text("name", name);
             text(out, "version", own.map(PlacementSettings::version));

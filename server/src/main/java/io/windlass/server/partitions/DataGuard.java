@@ -72,17 +72,15 @@ public final class DataGuard {
 
     /** Call before starting the partitions and the peer connections. */
     public Future<Void> begin() {
-        return vertx.executeBlocking(
-                        () -> {
-                            Restore.begin(disk, entropy, node);
-                            isRestoring = Restore.isUnderWay(disk);
-                            return Restore.cluster(disk);
-                        })
-                .onSuccess(
-                        id -> {
-                            tell(id);
-                            vertx.setPeriodic(LOOK_MILLIS, timer -> look());
-                        })
+        return vertx.executeBlocking(() -> {
+                    Restore.begin(disk, entropy, node);
+                    isRestoring = Restore.isUnderWay(disk);
+                    return Restore.cluster(disk);
+                })
+                .onSuccess(id -> {
+                    tell(id);
+                    vertx.setPeriodic(LOOK_MILLIS, timer -> look());
+                })
                 .mapEmpty();
     }
 
@@ -93,13 +91,11 @@ public final class DataGuard {
      * @param isReplicated whether the placed partitions have most of their replicas
      */
     public Future<Void> complete(BooleanSupplier isReplicated) {
-        return vertx.executeBlocking(() -> Restore.cluster(disk))
-                .compose(
-                        id -> {
-                            tell(id);
-                            isComplete = true;
-                            return isRestoring ? awaitMost(isReplicated) : Future.succeededFuture();
-                        });
+        return vertx.executeBlocking(() -> Restore.cluster(disk)).compose(id -> {
+            tell(id);
+            isComplete = true;
+            return isRestoring ? awaitMost(isReplicated) : Future.succeededFuture();
+        });
     }
 
     /** The reason why a node waits before it opens. */
@@ -112,12 +108,11 @@ public final class DataGuard {
 
     /** Writes its members of {@code GET /v1/info}. */
     public void write(DocumentWriter out) {
-        peers.ifPresent(
-                network -> {
-                    out.text("cluster_id", network.ownData());
-                    long ahead = network.clocks().ahead(node);
-                    out.number("clock_ahead_millis", TimeUnit.NANOSECONDS.toMillis(ahead));
-                });
+        peers.ifPresent(network -> {
+            out.text("cluster_id", network.ownData());
+            long ahead = network.clocks().ahead(node);
+            out.number("clock_ahead_millis", TimeUnit.NANOSECONDS.toMillis(ahead));
+        });
     }
 
     /** The id of the cluster, also of a single node; empty until it has data. */
@@ -127,8 +122,7 @@ public final class DataGuard {
 
     private void tell(String id) {
         clusterId = id;
-        peers.filter(network -> network.ownData().isEmpty())
-                .ifPresent(network -> network.hasData(id));
+        peers.filter(network -> network.ownData().isEmpty()).ifPresent(network -> network.hasData(id));
     }
 
     private void look() {
@@ -150,10 +144,7 @@ public final class DataGuard {
 
     private List<String> unreached() {
         return peers.stream()
-                .flatMap(
-                        network ->
-                                network.data().keySet().stream()
-                                        .filter(name -> !network.isReachable(name)))
+                .flatMap(network -> network.data().keySet().stream().filter(name -> !network.isReachable(name)))
                 .toList();
     }
 
@@ -169,23 +160,17 @@ public final class DataGuard {
             LOG.info("{}", waitsFor());
         }
         Promise<Void> here = Promise.promise();
-        vertx.setPeriodic(
-                1,
-                LOOK_MILLIS / 10,
-                timer -> {
-                    if (owners().areMostHere() && isReplicated.getAsBoolean()) {
-                        vertx.cancelTimer(timer);
-                        here.complete();
-                    }
-                });
+        vertx.setPeriodic(1, LOOK_MILLIS / 10, timer -> {
+            if (owners().areMostHere() && isReplicated.getAsBoolean()) {
+                vertx.cancelTimer(timer);
+                here.complete();
+            }
+        });
         return here.future()
-                .compose(
-                        done ->
-                                vertx.executeBlocking(
-                                        () -> {
-                                            Restore.done(disk);
-                                            isRestoring = false;
-                                            return null;
-                                        }));
+                .compose(done -> vertx.executeBlocking(() -> {
+                    Restore.done(disk);
+                    isRestoring = false;
+                    return null;
+                }));
     }
 }

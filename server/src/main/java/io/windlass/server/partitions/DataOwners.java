@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
  *     connected
  */
 record DataOwners(String own, boolean isRestoring, Map<String, String> others) {
-    private static final String EMPTY_HERE =
-            "empty data.dir of this node and start it: it gets everything from them";
+    private static final String EMPTY_HERE = "empty data.dir of this node and start it: it gets everything from them";
 
     /**
      * Returns the conflict that must stop this node, with its remedy. A restored node can start
@@ -28,36 +27,29 @@ record DataOwners(String own, boolean isRestoring, Map<String, String> others) {
         if (own.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, List<String>> strangers =
-                new TreeMap<>(others)
-                        .entrySet().stream()
-                                .filter(other -> !other.getValue().isEmpty())
-                                .filter(other -> !other.getValue().equals(own))
-                                .collect(
-                                        Collectors.groupingBy(
-                                                Map.Entry::getValue,
-                                                Collectors.mapping(
-                                                        Map.Entry::getKey, Collectors.toList())));
+        Map<String, List<String>> strangers = new TreeMap<>(others)
+                .entrySet().stream()
+                        .filter(other -> !other.getValue().isEmpty())
+                        .filter(other -> !other.getValue().equals(own))
+                        .collect(Collectors.groupingBy(
+                                Map.Entry::getValue, Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
         if (isRestoring && !strangers.isEmpty()) {
             List<String> names =
                     strangers.values().stream().flatMap(List::stream).sorted().toList();
-            return Optional.of(
-                    "this node has the copy of a backup, and "
-                            + named(names)
-                            + " data of another cluster. To begin again from the backup, stop all"
-                            + " nodes, empty data.dir of all but one that has the copy, and start"
-                            + " all. To go on with the data of the others, "
-                            + EMPTY_HERE);
+            return Optional.of("this node has the copy of a backup, and "
+                    + named(names)
+                    + " data of another cluster. To begin again from the backup, stop all"
+                    + " nodes, empty data.dir of all but one that has the copy, and start"
+                    + " all. To go on with the data of the others, "
+                    + EMPTY_HERE);
         }
         return strangers.values().stream()
                 .filter(names -> isMost(names.size()))
                 .findFirst()
-                .map(
-                        names ->
-                                named(names)
-                                        + " data of another cluster than this node, one that began"
-                                        + " later from a backup or on empty disks. To join them, "
-                                        + EMPTY_HERE);
+                .map(names -> named(names)
+                        + " data of another cluster than this node, one that began"
+                        + " later from a backup or on empty disks. To join them, "
+                        + EMPTY_HERE);
     }
 
     /** Whether a majority has the same data as this node. */
@@ -70,8 +62,6 @@ record DataOwners(String own, boolean isRestoring, Map<String, String> others) {
     }
 
     private static String named(List<String> nodes) {
-        return nodes.size() == 1
-                ? "node " + nodes.get(0) + " has"
-                : "nodes " + String.join(", ", nodes) + " have";
+        return nodes.size() == 1 ? "node " + nodes.get(0) + " has" : "nodes " + String.join(", ", nodes) + " have";
     }
 }

@@ -34,9 +34,7 @@ public record Leaders(NodePartitions partitions, PartitionGroup money, PeerConfi
     public Optional<Moved> now() {
         Map<String, Address> nodes = peers.alike(port, partitions.cluster().placement());
         Map<Integer, Long> terms = new HashMap<>();
-        partitions
-                .standings()
-                .forEach(standing -> terms.put(standing.partition(), (long) standing.term()));
+        partitions.standings().forEach(standing -> terms.put(standing.partition(), (long) standing.term()));
         List<Moved.Place> places = new ArrayList<>();
         long epoch = 0;
         for (int i = 0; i < money.partitions(); i++) {
@@ -47,8 +45,10 @@ public record Leaders(NodePartitions partitions, PartitionGroup money, PeerConfi
             }
             int first = Slots.first(i, money.partitions());
             int last = Slots.first(i + 1, money.partitions()) - 1;
-            places.add(new Moved.Place(first, last, leader.get().port(), leader.get().host()));
-            epoch += Math.max(terms.getOrDefault(number, 0L), partitions.cluster().term(number));
+            places.add(new Moved.Place(
+                    first, last, leader.get().port(), leader.get().host()));
+            epoch += Math.max(
+                    terms.getOrDefault(number, 0L), partitions.cluster().term(number));
         }
         return Optional.of(new Moved(epoch, places));
     }

@@ -72,8 +72,7 @@ public final class NodePartitions {
      * has caught up.
      */
     public Future<Void> deploy() {
-        context.runOnContext(
-                nothing -> sharing = vertx.setPeriodic(SHARE_MILLIS, timer -> share()));
+        context.runOnContext(nothing -> sharing = vertx.setPeriodic(SHARE_MILLIS, timer -> share()));
         return placement.start(new Orders()).compose(done -> found(config.money()));
     }
 
@@ -89,22 +88,20 @@ public final class NodePartitions {
      * group that fails is retried in the background.
      */
     public Future<Void> deployOthers() {
-        return context.executeBlocking(
-                        () -> {
-                            List<PartitionGroup> there = new ArrayList<>();
-                            for (PartitionGroup group : config.groups().others()) {
-                                if (counts.isFounded(group) || isPlaced(group)) {
-                                    there.add(group);
-                                }
-                            }
-                            return there;
-                        })
+        return context.executeBlocking(() -> {
+                    List<PartitionGroup> there = new ArrayList<>();
+                    for (PartitionGroup group : config.groups().others()) {
+                        if (counts.isFounded(group) || isPlaced(group)) {
+                            there.add(group);
+                        }
+                    }
+                    return there;
+                })
                 .compose(there -> Future.join(there.stream().map(this::found).toList()))
-                .transform(
-                        any -> {
-                            isComplete = true;
-                            return Future.succeededFuture();
-                        });
+                .transform(any -> {
+                    isComplete = true;
+                    return Future.succeededFuture();
+                });
     }
 
     /** Whether all groups that existed at startup have been recovered. Any thread. */
@@ -134,17 +131,13 @@ public final class NodePartitions {
 
     /** Creates or recovers a group; repeated calls return the same future. */
     private Future<Void> found(PartitionGroup group) {
-        return founded.computeIfAbsent(
-                group,
-                missing -> {
-                    Promise<Void> there = Promise.promise();
-                    context.runOnContext(
-                            nothing ->
-                                    begin(missing)
-                                            .onFailure(problem -> tryLater(missing, problem))
-                                            .onComplete(there));
-                    return there.future();
-                });
+        return founded.computeIfAbsent(group, missing -> {
+            Promise<Void> there = Promise.promise();
+            context.runOnContext(nothing -> begin(missing)
+                    .onFailure(problem -> tryLater(missing, problem))
+                    .onComplete(there));
+            return there.future();
+        });
     }
 
     /**
@@ -158,20 +151,17 @@ public final class NodePartitions {
                 group.name(),
                 pause.toSeconds(),
                 problem.toString());
-        vertx.setTimer(
-                pause.toMillis(),
-                timer -> {
-                    founded.remove(group);
-                    found(group);
-                });
+        vertx.setTimer(pause.toMillis(), timer -> {
+            founded.remove(group);
+            found(group);
+        });
     }
 
     private Future<Void> begin(PartitionGroup group) {
-        return context.executeBlocking(
-                        () -> {
-                            isNew |= group.equals(config.money()) && !counts.isFounded(group);
-                            return counts.found(group);
-                        })
+        return context.executeBlocking(() -> {
+                    isNew |= group.equals(config.money()) && !counts.isFounded(group);
+                    return counts.found(group);
+                })
                 .compose(done -> deploy(group));
     }
 
@@ -181,34 +171,25 @@ public final class NodePartitions {
     }
 
     private Future<Void> deploy(PartitionGroup group) {
-        List<NodePartition> own =
-                maker.of(group).stream()
-                        .map(
-                                verticle ->
-                                        new NodePartition(
-                                                context, verticle, maker.machine().directory()))
-                        .toList();
+        List<NodePartition> own = maker.of(group).stream()
+                .map(verticle ->
+                        new NodePartition(context, verticle, maker.machine().directory()))
+                .toList();
         Future<String> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
             all.put(partition.verticle().settings().number(), partition);
             deployed = deployed.compose(done -> partition.deploy());
         }
-        OpenGroup opening =
-                new OpenGroup(
-                        own,
-                        () -> {
-                            service.host(
-                                    group.name(),
-                                    own.stream().map(NodePartition::verticle).toList());
-                            align(group);
-                        });
-        return deployed.compose(
-                done -> {
-                    openings.add(opening);
-                    placement.agent().open(group.numbers());
-                    follow();
-                    return opening.known();
-                });
+        OpenGroup opening = new OpenGroup(own, () -> {
+            service.host(group.name(), own.stream().map(NodePartition::verticle).toList());
+            align(group);
+        });
+        return deployed.compose(done -> {
+            openings.add(opening);
+            placement.agent().open(group.numbers());
+            follow();
+            return opening.known();
+        });
     }
 
     private void start(int number, ReplicaPlacement seat) {
@@ -285,37 +266,27 @@ public final class NodePartitions {
     /** Removes {@code node} from all partitions led here; completes with those that it has left. */
     Future<List<String>> remove(String node) {
         Map<Integer, Future<Boolean>> removals = new ConcurrentSkipListMap<>();
-        replicas()
-                .forEach(
-                        replica ->
-                                removals.put(
-                                        replica.watch().standing().partition(),
-                                        replica.remove(node)));
+        replicas().forEach(replica -> removals.put(replica.watch().standing().partition(), replica.remove(node)));
         return Future.all(List.copyOf(removals.values()))
-                .map(
-                        done ->
-                                removals.keySet().stream()
-                                        .filter(number -> removals.get(number).result())
-                                        .map(Object::toString)
-                                        .toList());
+                .map(done -> removals.keySet().stream()
+                        .filter(number -> removals.get(number).result())
+                        .map(Object::toString)
+                        .toList());
     }
 
     /** Finishes what is in flight in all partitions and closes their logs. */
     public Future<Void> undeploy() {
         Promise<Void> stopped = Promise.promise();
-        context.runOnContext(
-                nothing -> {
-                    isStopping = true;
-                    vertx.cancelTimer(sharing);
-                    Future<Void> rest = Future.succeededFuture();
-                    for (NodePartition partition : all.values()) {
-                        rest = rest.compose(done -> partition.undeploy());
-                    }
-                    // The thread of the placement could not close Vert.x, which waits for it.
-                    rest.eventually(placement::stop)
-                            .onComplete(
-                                    result -> context.runOnContext(home -> stopped.handle(result)));
-                });
+        context.runOnContext(nothing -> {
+            isStopping = true;
+            vertx.cancelTimer(sharing);
+            Future<Void> rest = Future.succeededFuture();
+            for (NodePartition partition : all.values()) {
+                rest = rest.compose(done -> partition.undeploy());
+            }
+            // The thread of the placement could not close Vert.x, which waits for it.
+            rest.eventually(placement::stop).onComplete(result -> context.runOnContext(home -> stopped.handle(result)));
+        });
         return stopped.future();
     }
 

@@ -72,10 +72,8 @@ public final class NodePlacement {
         return !view.isPlaced()
                 || (view.placement().isComplete()
                         && view.placement().partitions().entrySet().stream()
-                                .allMatch(
-                                        one ->
-                                                view.replicas(one.getKey()).size()
-                                                        > one.getValue().target().size() / 2));
+                                .allMatch(one -> view.replicas(one.getKey()).size()
+                                        > one.getValue().target().size() / 2));
     }
 
     Future<Void> start(Partitions partitions) {
@@ -83,11 +81,10 @@ public final class NodePlacement {
         Promise<Void> started = Promise.promise();
         return maker.vertx()
                 .deployVerticle(thread, LoopVerticle.oneThread("placement"))
-                .compose(
-                        done -> {
-                            thread.loop().execute(() -> start(thread.loop(), partitions, started));
-                            return started.future();
-                        });
+                .compose(done -> {
+                    thread.loop().execute(() -> start(thread.loop(), partitions, started));
+                    return started.future();
+                });
     }
 
     /** The agent, once it has started. */
@@ -97,26 +94,23 @@ public final class NodePlacement {
 
     /** Deletes the files of a replica that its group has let go, away from the agent's thread. */
     void delete(int partition) {
-        ReplicaFiles files =
-                new ReplicaFiles(maker.machine().disk(), PartitionFiles.log(partition));
-        Callable<Void> deletion =
-                () -> {
-                    files.delete();
-                    return null;
-                };
+        ReplicaFiles files = new ReplicaFiles(maker.machine().disk(), PartitionFiles.log(partition));
+        Callable<Void> deletion = () -> {
+            files.delete();
+            return null;
+        };
         maker.vertx()
                 .executeBlocking(deletion, false)
                 .onSuccess(deleted -> agent().deleted(partition))
-                .onFailure(
-                        problem -> {
-                            if (problem instanceof IOException
-                                    && !PartitionFailure.of(problem).isOfDisk()) {
-                                // The disk may be too full even for the marker.
-                                maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
-                            } else {
-                                failed(partition, problem);
-                            }
-                        });
+                .onFailure(problem -> {
+                    if (problem instanceof IOException
+                            && !PartitionFailure.of(problem).isOfDisk()) {
+                        // The disk may be too full even for the marker.
+                        maker.vertx().setTimer(RETRY_MILLIS, timer -> delete(partition));
+                    } else {
+                        failed(partition, problem);
+                    }
+                });
     }
 
     /** Ends the node, since a replica could not be started or deleted. */
@@ -137,30 +131,25 @@ public final class NodePlacement {
 
     private void start(Loop loop, Partitions partitions, Promise<Void> started) {
         NodeResources machine = maker.machine();
-        PartitionPorts world =
-                new PartitionPorts(
-                        machine.disk(),
-                        machine.clock(),
-                        machine.entropy(),
-                        loop,
-                        loop,
-                        loop,
-                        machine.links().apply(PeerLink.PLACEMENT_LOG.number()));
-        agent =
-                Optional.of(
-                        new PlacementAgent(
-                                maker.config().peers().placement(),
-                                world,
-                                machine.links().apply(PeerLink.PLACEMENT.number()),
-                                PartitionFiles.placement(),
-                                new PlacementHost(
-                                        maker, peers, partitions, isWhole, removed::tryComplete)));
+        PartitionPorts world = new PartitionPorts(
+                machine.disk(),
+                machine.clock(),
+                machine.entropy(),
+                loop,
+                loop,
+                loop,
+                machine.links().apply(PeerLink.PLACEMENT_LOG.number()));
+        agent = Optional.of(new PlacementAgent(
+                maker.config().peers().placement(),
+                world,
+                machine.links().apply(PeerLink.PLACEMENT.number()),
+                PartitionFiles.placement(),
+                new PlacementHost(maker, peers, partitions, isWhole, removed::tryComplete)));
         try {
-            agent().start(
-                            maker.config().groups().all().stream()
-                                    .flatMap(group -> group.numbers().stream())
-                                    .map(PartitionFiles::log)
-                                    .toList());
+            agent().start(maker.config().groups().all().stream()
+                    .flatMap(group -> group.numbers().stream())
+                    .map(PartitionFiles::log)
+                    .toList());
             started.complete();
         } catch (IOException | RuntimeException e) {
             started.fail(e);

@@ -37,12 +37,7 @@ final class OpenGroup {
         boolean isOneServed = partitions.stream().anyMatch(NodePartition::isServed);
         servedSinceNanos = isOneServed ? servedSinceNanos : System.nanoTime();
         boolean isLate = System.nanoTime() - servedSinceNanos > PATIENCE_NANOS;
-        if (partitions.stream()
-                .allMatch(
-                        one ->
-                                one.isServed()
-                                        || one.hasFailed()
-                                        || (isLate && one.isLeaderless()))) {
+        if (partitions.stream().allMatch(one -> one.isServed() || one.hasFailed() || (isLate && one.isLeaderless()))) {
             isOpen = isOneServed;
             if (isOpen) {
                 open.run();

@@ -46,12 +46,9 @@ final class PlacementHost implements ReplicaHost {
     public void changed(ClusterView view) {
         if (view.isPlaced()) {
             // A node without replicas has no other source.
-            view.reports()
-                    .values()
-                    .forEach(report -> maker.service().format().reached(report.format()));
+            view.reports().values().forEach(report -> maker.service().format().reached(report.format()));
             peers.ifPresent(network -> network.hasData(view.placement().cluster()));
-            peers.ifPresent(
-                    network -> network.place(maker.config().peers().nodes(view.placement())));
+            peers.ifPresent(network -> network.place(maker.config().peers().nodes(view.placement())));
         }
 
         partitions.changed(view);

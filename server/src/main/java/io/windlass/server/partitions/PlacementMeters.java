@@ -31,8 +31,7 @@ public final class PlacementMeters {
         return ClusterState.moves(view.moves(view.placement())).size();
     }
 
-    private static void gauge(
-            MeterRegistry registry, String name, String description, Supplier<Number> value) {
+    private static void gauge(MeterRegistry registry, String name, String description, Supplier<Number> value) {
         Gauge.builder(name, value).description(description).register(registry);
     }
 }

@@ -37,10 +37,7 @@ public record QueueNodes(
         Supplier<String> cluster)
         implements WireNodes {
     public static QueueNodes of(
-            NodeConfig config,
-            NodePartitions partitions,
-            Optional<PeerNetwork> peers,
-            Supplier<String> cluster) {
+            NodeConfig config, NodePartitions partitions, Optional<PeerNetwork> peers, Supplier<String> cluster) {
         return new QueueNodes(
                 partitions,
                 config.groups().of(GroupKind.QUEUE),
@@ -63,8 +60,7 @@ public record QueueNodes(
         Map<String, Address> places = new TreeMap<>(addresses.apply(placement));
         Map<String, Integer> ids = brokerIds(places.keySet(), placement);
         for (Map.Entry<String, Address> one : places.entrySet()) {
-            if (ids.containsKey(one.getKey())
-                    && (one.getKey().equals(self) || isReachable.test(one.getKey()))) {
+            if (ids.containsKey(one.getKey()) && (one.getKey().equals(self) || isReachable.test(one.getKey()))) {
                 Node node = new Node(ids.get(one.getKey()), one.getValue());
                 all.add(node);
                 byName.put(one.getKey(), node);
@@ -78,13 +74,12 @@ public record QueueNodes(
         for (int partition : group.numbers()) {
             Optional<PartitionVerticle> log = partitions.partition(partition);
             List<String> replicas = log.map(PartitionVerticle::replicas).orElse(List.of(self));
-            logs.add(
-                    new Log(
-                            log.flatMap(one -> one.leadership().leader().node())
-                                    .map(byName::get)
-                                    .orElse(here),
-                            numbers(replicas, ids),
-                            numbers(replicas.stream().filter(byName::containsKey).toList(), ids)));
+            logs.add(new Log(
+                    log.flatMap(one -> one.leadership().leader().node())
+                            .map(byName::get)
+                            .orElse(here),
+                    numbers(replicas, ids),
+                    numbers(replicas.stream().filter(byName::containsKey).toList(), ids)));
         }
         return Optional.of(new Reachable(here, all, logs));
     }

@@ -27,35 +27,23 @@ record RebalanceObstacle(Unavailable answer, boolean isPassing) {
         Placement placement = view.placement();
         return Stream.of(own.nodes(), placement.nodes().keySet(), view.reports().keySet())
                 .flatMap(Collection::stream)
-                .filter(
-                        node ->
-                                !placement.nodes().containsKey(node)
-                                        || placement.is(node, PlacedNode.State.ACTIVE))
-                .flatMap(
-                        node ->
-                                (view.isUp(node)
-                                                ? ofRunning(view, node, own.replicas())
-                                                : ofSilent(view, node, isReachable.test(node)))
-                                        .stream())
+                .filter(node -> !placement.nodes().containsKey(node) || placement.is(node, PlacedNode.State.ACTIVE))
+                .flatMap(node -> (view.isUp(node)
+                                ? ofRunning(view, node, own.replicas())
+                                : ofSilent(view, node, isReachable.test(node)))
+                        .stream())
                 .findFirst()
-                .or(
-                        () ->
-                                placement.isComplete()
-                                        ? Optional.empty()
-                                        : of("the placement is new: try again", true));
+                .or(() -> placement.isComplete() ? Optional.empty() : of("the placement is new: try again", true));
     }
 
-    private static Optional<RebalanceObstacle> ofSilent(
-            ClusterView view, String node, boolean isReachable) {
-        String remedy =
-                view.placement().nodes().containsKey(node)
-                        ? "remove it with POST /v1/cluster/remove"
-                        : "take it out of peers.nodes";
+    private static Optional<RebalanceObstacle> ofSilent(ClusterView view, String node, boolean isReachable) {
+        String remedy = view.placement().nodes().containsKey(node)
+                ? "remove it with POST /v1/cluster/remove"
+                : "take it out of peers.nodes";
         return of("node " + node + " is down: start it, or " + remedy, isReachable);
     }
 
-    private static Optional<RebalanceObstacle> ofRunning(
-            ClusterView view, String node, int replicas) {
+    private static Optional<RebalanceObstacle> ofRunning(ClusterView view, String node, int replicas) {
         int other = view.reports().get(node).settings().replicas();
         if (other != replicas) {
             return of(
@@ -73,11 +61,7 @@ record RebalanceObstacle(Unavailable answer, boolean isPassing) {
             return unaware.isEmpty()
                     ? Optional.empty()
                     : of(
-                            "node "
-                                    + node
-                                    + " is missing in peers.nodes of "
-                                    + unaware
-                                    + ": add it there and restart",
+                            "node " + node + " is missing in peers.nodes of " + unaware + ": add it there and restart",
                             false);
         }
         return view.placement().has(node) && view.isUsable(node)

@@ -55,7 +55,8 @@ public record Replicas(
 
     /** Picks the features that live in a group out of all features of a node. */
     public static List<Feature<?>> features(List<Feature<?>> features, String group) {
-        List<Feature<?>> own = features.stream().filter(one -> one.group().equals(group)).toList();
+        List<Feature<?>> own =
+                features.stream().filter(one -> one.group().equals(group)).toList();
         List<Feature<?>> all = new ArrayList<>(own);
         all.add(FormatFeature.ONLY);
         if (own.stream().anyMatch(one -> one.toldFrom() > 0)) {

@@ -53,18 +53,16 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
     private static boolean isNew(NodePartitions partitions) {
         return partitions.isNew()
                 && !partitions.standings().isEmpty()
-                && partitions.standings().stream()
-                        .allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
+                && partitions.standings().stream().allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
     }
 
     private Future<Void> retry(int formatMax, Vertx vertx) {
         return raise(formatMax)
-                .onSuccess(
-                        answer -> {
-                            if (answer instanceof Unavailable) {
-                                vertx.setTimer(PAUSE_MILLIS, timer -> retry(formatMax, vertx));
-                            }
-                        })
+                .onSuccess(answer -> {
+                    if (answer instanceof Unavailable) {
+                        vertx.setTimer(PAUSE_MILLIS, timer -> retry(formatMax, vertx));
+                    }
+                })
                 .mapEmpty();
     }
 
@@ -79,44 +77,40 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
 
     /** The nodes that do not read {@code format}. */
     private static List<String> below(Map<String, Integer> formats, int format) {
-        return formats.keySet().stream().filter(node -> formats.get(node) < format).toList();
+        return formats.keySet().stream()
+                .filter(node -> formats.get(node) < format)
+                .toList();
     }
 
     private Future<Answer> raise(int formatMax) {
         Map<String, Integer> others = peers.map(PeerNetwork::formats).orElse(Map.of());
         int format = others.values().stream().reduce(formatMax, Math::min);
         if (format == 0) {
-            return Future.succeededFuture(
-                    new Unavailable(
-                            Reason.STARTING,
-                            "not all nodes have answered, start these: "
-                                    + String.join(", ", below(others, 1))));
+            return Future.succeededFuture(new Unavailable(
+                    Reason.STARTING,
+                    "not all nodes have answered, start these: " + String.join(", ", below(others, 1))));
         }
         int inUse = service.format().inUse();
         if (others.values().stream().anyMatch(readable -> readable < inUse)) {
-            String detail =
-                    "the cluster writes format " + inUse + ", upgrade the nodes that read less: ";
+            String detail = "the cluster writes format " + inUse + ", upgrade the nodes that read less: ";
             return Future.succeededFuture(new Unavailable(Reason.STARTING, detail + others));
         }
         List<String> older = below(others, formatMax);
-        Document done =
-                out -> {
-                    out.number("format", format);
-                    if (!older.isEmpty()) {
-                        out.texts("held_back_by", older);
-                    }
-                };
+        Document done = out -> {
+            out.number("format", format);
+            if (!older.isEmpty()) {
+                out.texts("held_back_by", older);
+            }
+        };
         Promise<Answer> raised = Promise.promise();
         service.raise(
                 format,
-                isDone ->
-                        raised.complete(
-                                isDone
-                                        ? Answer.done(done)
-                                        : new Unavailable(
-                                                Reason.NO_LEADER,
-                                                "not all partitions have the new format yet:"
-                                                        + " send the request again")));
+                isDone -> raised.complete(
+                        isDone
+                                ? Answer.done(done)
+                                : new Unavailable(
+                                        Reason.NO_LEADER,
+                                        "not all partitions have the new format yet:" + " send the request again")));
         return raised.future();
     }
 }

@@ -24,8 +24,7 @@ public record BuildInfo(String version, String commit) {
         }
         String commit = properties.getProperty("commit");
         return new BuildInfo(
-                properties.getProperty("version"),
-                commit.matches("[0-9a-f]+(-dirty)?") ? commit : "unknown");
+                properties.getProperty("version"), commit.matches("[0-9a-f]+(-dirty)?") ? commit : "unknown");
     }
 
     @Override

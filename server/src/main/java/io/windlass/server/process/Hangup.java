@@ -20,17 +20,15 @@ public final class Hangup {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            MethodHandle run =
-                    MethodHandles.publicLookup()
-                            .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
-                            .bindTo(action);
-            Object before =
-                    signal.getMethod("handle", signal, handler)
-                            .invoke(
-                                    null,
-                                    signal.getConstructor(String.class).newInstance("HUP"),
-                                    MethodHandleProxies.asInterfaceInstance(
-                                            handler, MethodHandles.dropArguments(run, 0, signal)));
+            MethodHandle run = MethodHandles.publicLookup()
+                    .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
+                    .bindTo(action);
+            Object before = signal.getMethod("handle", signal, handler)
+                    .invoke(
+                            null,
+                            signal.getConstructor(String.class).newInstance("HUP"),
+                            MethodHandleProxies.asInterfaceInstance(
+                                    handler, MethodHandles.dropArguments(run, 0, signal)));
             // The JVM keeps ignoring a signal that was ignored at its start, as under nohup.
             return !before.equals(handler.getField("SIG_IGN").get(null));
         } catch (ReflectiveOperationException unsupported) {

@@ -26,9 +26,7 @@ public final class OwnName {
         while (!resolves(host)) {
             if (System.nanoTime() - begun > PATIENCE.toNanos()) {
                 throw new IOException(
-                        "the name "
-                                + host
-                                + " does not resolve: correct peers.nodes, or set peers.listen");
+                        "the name " + host + " does not resolve: correct peers.nodes, or set peers.listen");
             }
             LockSupport.parkNanos(PAUSE.toNanos());
         }

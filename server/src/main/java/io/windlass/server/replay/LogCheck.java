@@ -14,12 +14,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /** {@code windlass replay --verify}: checks every byte of the sealed segments of a partition. */
-record LogCheck(
-        ReadableDisk disk, LogSettings log, ProgressBar bar, BiConsumer<JsonObject, String> out) {
+record LogCheck(ReadableDisk disk, LogSettings log, ProgressBar bar, BiConsumer<JsonObject, String> out) {
     /** Prints the first damage of each segment and a summary; true if there is no damage. */
     boolean run() throws IOException {
-        List<SealedSegment> segments =
-                SealedSegment.list(disk, log, CommitHint.look(disk, log.directory()));
+        List<SealedSegment> segments = SealedSegment.list(disk, log, CommitHint.look(disk, log.directory()));
         int damaged = 0;
         for (SealedSegment segment : segments) {
             try (SegmentScan scan = new SegmentScan(disk, log, segment)) {
@@ -36,12 +34,11 @@ record LogCheck(
             }
         }
         long archived = segments.stream().filter(SealedSegment::isArchived).count();
-        JsonObject summary =
-                new JsonObject()
-                        .put("partition", log.partition())
-                        .put("sealed_segments", segments.size())
-                        .put("archived", archived)
-                        .put("damaged", damaged);
+        JsonObject summary = new JsonObject()
+                .put("partition", log.partition())
+                .put("sealed_segments", segments.size())
+                .put("archived", archived)
+                .put("damaged", damaged);
         out.accept(summary, Subcommand.pairs(summary));
         return damaged == 0;
     }

@@ -36,11 +36,7 @@ final class PartitionReplay implements Callable<PartitionReplay> {
      * @param digests the snapshots' digests, by the sequence of their newest event
      * @param onRead receives the number of log entries read since its last call
      */
-    PartitionReplay(
-            LogReplay replay,
-            SortedMap<Long, Long> digests,
-            ReplayOptions options,
-            LongConsumer onRead) {
+    PartitionReplay(LogReplay replay, SortedMap<Long, Long> digests, ReplayOptions options, LongConsumer onRead) {
         this.replay = replay;
         this.digests = digests;
         this.options = options;
@@ -99,34 +95,31 @@ final class PartitionReplay implements Callable<PartitionReplay> {
     JsonObject json() {
         JsonArray differences = new JsonArray();
         for (Redecision.Difference one : replay.redecision().first()) {
-            differences.add(
-                    JsonObject.of(
-                            "position",
-                            one.moment().position().toString(),
-                            "logged",
-                            one.logged().toString(),
-                            "now",
-                            one.now().toString()));
+            differences.add(JsonObject.of(
+                    "position",
+                    one.moment().position().toString(),
+                    "logged",
+                    one.logged().toString(),
+                    "now",
+                    one.now().toString()));
         }
         return options.diff() ? figures().put("differences", differences) : figures();
     }
 
     private JsonObject figures() {
-        JsonObject figures =
-                new JsonObject()
-                        .put("partition", replay.newest().partition())
-                        .put("position", replay.newest().position().toString())
-                        .put("digest", HexFormat.of().toHexDigits(replay.digest()))
-                        .put("events", events)
-                        .put("seconds", toMillisecond(seconds))
-                        .put("cpu_seconds", toMillisecond(processorSeconds))
-                        .put("events_per_s", Math.round(events / seconds))
-                        .put("snapshots", compared)
-                        .put("snapshots_different", wrong);
+        JsonObject figures = new JsonObject()
+                .put("partition", replay.newest().partition())
+                .put("position", replay.newest().position().toString())
+                .put("digest", HexFormat.of().toHexDigits(replay.digest()))
+                .put("events", events)
+                .put("seconds", toMillisecond(seconds))
+                .put("cpu_seconds", toMillisecond(processorSeconds))
+                .put("events_per_s", Math.round(events / seconds))
+                .put("snapshots", compared)
+                .put("snapshots_different", wrong);
         Redecision redecision = replay.redecision();
         return options.diff()
-                ? figures.put("commands", redecision.commands())
-                        .put("different", redecision.differences())
+                ? figures.put("commands", redecision.commands()).put("different", redecision.differences())
                 : figures;
     }
 

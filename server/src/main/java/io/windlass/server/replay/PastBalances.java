@@ -30,15 +30,13 @@ final class PastBalances {
 
     private PastBalances() {}
 
-    static void write(
-            List<Feature<?>> features, List<LogReplay> partitions, int tenant, PrintStream out) {
+    static void write(List<Feature<?>> features, List<LogReplay> partitions, int tenant, PrintStream out) {
         for (Feature<?> feature : features) {
             write(feature, partitions, tenant, out);
         }
     }
 
-    private static <S> void write(
-            Feature<S> feature, List<LogReplay> partitions, int tenant, PrintStream out) {
+    private static <S> void write(Feature<S> feature, List<LogReplay> partitions, int tenant, PrintStream out) {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             if (endpoint.path().equals(PATH) && endpoint.verb() instanceof Verb.Ask<S> ask) {
                 ListTable table = ListTable.of(endpoint);
@@ -47,15 +45,13 @@ final class PastBalances {
                 Optional<String> cursor = Optional.of("1");
                 while (cursor.isPresent()) {
                     String query = "limit=1000&cursor=" + cursor.get();
-                    Read<Request> request =
-                            reader.read(
-                                    Principal.unrestricted(Principal.Kind.NODE, tenant),
-                                    List.of(),
-                                    query,
-                                    new byte[0],
-                                    Optional.empty());
-                    Document page =
-                            page(feature, partitions, good(request.then(ask.reader()::read)));
+                    Read<Request> request = reader.read(
+                            Principal.unrestricted(Principal.Kind.NODE, tenant),
+                            List.of(),
+                            query,
+                            new byte[0],
+                            Optional.empty());
+                    Document page = page(feature, partitions, good(request.then(ask.reader()::read)));
                     out.print(table.rows(page));
                     cursor = ListTable.next(page);
                 }
@@ -67,39 +63,29 @@ final class PastBalances {
     /**
      * The money between partitions as a page of accounts, so that each currency sums up to zero.
      */
-    private static <S> Document inTransit(
-            Feature<S> feature, List<LogReplay> partitions, int tenant) {
-        Endpoint<S> query =
-                feature.endpoints().stream()
-                        .filter(one -> one.path().equals(BALANCES))
-                        .findAny()
-                        .orElseThrow();
-        Read<Request> request =
-                new RequestReader(query, new Nothing())
-                        .read(
-                                Principal.unrestricted(Principal.Kind.NODE, tenant),
-                                List.of(),
-                                "",
-                                Map.of("accounts", List.of()));
-        Document balances =
-                page(
-                        feature,
-                        partitions,
-                        good(request.then(((Verb.Ask<S>) query.verb()).reader()::read)));
-        return out ->
-                balances.write(
-                        new PartialWriter() {
-                            @Override
-                            public void list(String name, List<? extends Document> rows) {
-                                if (name.equals("in_transit")) {
-                                    out.list("accounts", rows);
-                                }
-                            }
-                        });
+    private static <S> Document inTransit(Feature<S> feature, List<LogReplay> partitions, int tenant) {
+        Endpoint<S> query = feature.endpoints().stream()
+                .filter(one -> one.path().equals(BALANCES))
+                .findAny()
+                .orElseThrow();
+        Read<Request> request = new RequestReader(query, new Nothing())
+                .read(
+                        Principal.unrestricted(Principal.Kind.NODE, tenant),
+                        List.of(),
+                        "",
+                        Map.of("accounts", List.of()));
+        Document balances = page(feature, partitions, good(request.then(((Verb.Ask<S>) query.verb()).reader()::read)));
+        return out -> balances.write(new PartialWriter() {
+            @Override
+            public void list(String name, List<? extends Document> rows) {
+                if (name.equals("in_transit")) {
+                    out.list("accounts", rows);
+                }
+            }
+        });
     }
 
-    private static <S> Document page(
-            Feature<S> feature, List<LogReplay> partitions, Verb.Asking<S> asking) {
+    private static <S> Document page(Feature<S> feature, List<LogReplay> partitions, Verb.Asking<S> asking) {
         Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
         Optional<Answer> answer = Optional.empty();
         while (answer.isEmpty()) {

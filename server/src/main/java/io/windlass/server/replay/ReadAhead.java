@@ -29,18 +29,15 @@ final class ReadAhead implements Closeable {
 
     /** The processor time that the reading thread has used. */
     long processorNanos() throws IOException {
-        return Together.await(
-                thread.submit(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
+        return Together.await(thread.submit(ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime));
     }
 
     @Override
     public void close() throws IOException {
-        Future<?> closed =
-                thread.submit(
-                        () -> {
-                            frames.close();
-                            return frames;
-                        });
+        Future<?> closed = thread.submit(() -> {
+            frames.close();
+            return frames;
+        });
         thread.shutdown();
         Together.await(closed);
     }

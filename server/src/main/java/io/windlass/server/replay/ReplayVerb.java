@@ -31,8 +31,11 @@ import picocli.CommandLine.Mixin;
             "Changes nothing. Exits with 1 if the log is damaged, and with 3 if something differs."
         })
 public final class ReplayVerb extends Subcommand {
-    @Mixin private ReplayOptions options;
-    @Mixin private DataOptions data;
+    @Mixin
+    private ReplayOptions options;
+
+    @Mixin
+    private DataOptions data;
 
     private ReadableDisk disk;
     private ProgressBar bar;
@@ -53,8 +56,7 @@ public final class ReplayVerb extends Subcommand {
         bar = bar();
         SortedMap<Integer, List<Feature<?>>> partitions = ReplayedFeatures.of(disk);
         if (partitions.isEmpty()) {
-            throw new IOException(
-                    directory + " is no data directory of a node: name one with --data");
+            throw new IOException(directory + " is no data directory of a node: name one with --data");
         }
         if (options.verify()) {
             verify(partitions.keySet());

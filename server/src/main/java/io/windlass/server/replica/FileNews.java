@@ -47,9 +47,6 @@ abstract class FileNews implements PartitionObserver {
 
     @Override
     public void finalFileFailed(Exception why) {
-        LOG.warn(
-                "partition {} could not write a file and will retry: {}",
-                partition,
-                why.toString());
+        LOG.warn("partition {} could not write a file and will retry: {}", partition, why.toString());
     }
 }

@@ -74,27 +74,18 @@ public final class HostedPartition {
                 .compose(done -> deployLoop(stalls, "raft-" + number))
                 .compose(done -> deployLoop(reader, "reader-" + number))
                 .compose(done -> deployLoop(history, "history-" + number))
-                .compose(
-                        done ->
-                                partition.attach(
-                                        new PartitionVerticle.Replica(
-                                                raft,
-                                                reader,
-                                                history,
-                                                settings,
-                                                watch,
-                                                RaftConsensus::new)));
+                .compose(done -> partition.attach(
+                        new PartitionVerticle.Replica(raft, reader, history, settings, watch, RaftConsensus::new)));
     }
 
     /** Completes when the partition has a leader and this replica has caught up. */
     Future<Void> ready() {
         Promise<Void> caughtUp = Promise.promise();
         return watch.decided()
-                .compose(
-                        done -> {
-                            catchUp(caughtUp);
-                            return caughtUp.future();
-                        })
+                .compose(done -> {
+                    catchUp(caughtUp);
+                    return caughtUp.future();
+                })
                 .onSuccess(done -> stalls.begin());
     }
 
@@ -108,14 +99,12 @@ public final class HostedPartition {
         partition.handOver(Optional.empty());
         Promise<Void> over = Promise.promise();
         long end = System.nanoTime() + HAND_OVER_MILLIS * 1_000_000;
-        vertx.setPeriodic(
-                LOOK_MILLIS,
-                timer -> {
-                    if (watch.standing().isElsewhere() || System.nanoTime() - end > 0) {
-                        vertx.cancelTimer(timer);
-                        over.tryComplete();
-                    }
-                });
+        vertx.setPeriodic(LOOK_MILLIS, timer -> {
+            if (watch.standing().isElsewhere() || System.nanoTime() - end > 0) {
+                vertx.cancelTimer(timer);
+                over.tryComplete();
+            }
+        });
         return over.future();
     }
 
@@ -147,20 +136,20 @@ public final class HostedPartition {
         hasEnded = true;
         return partition
                 .detach()
-                .compose(done -> Future.all(threads.stream().map(vertx::undeploy).toList()))
+                .compose(
+                        done -> Future.all(threads.stream().map(vertx::undeploy).toList()))
                 .onSuccess(done -> watch.close())
                 .mapEmpty();
     }
 
     private void catchUp(Promise<Void> caughtUp) {
-        partition.confirm(
-                isAllHere -> {
-                    if (isAllHere) {
-                        caughtUp.complete();
-                    } else if (!hasEnded) {
-                        vertx.setTimer(AGAIN_MILLIS, timer -> catchUp(caughtUp));
-                    }
-                });
+        partition.confirm(isAllHere -> {
+            if (isAllHere) {
+                caughtUp.complete();
+            } else if (!hasEnded) {
+                vertx.setTimer(AGAIN_MILLIS, timer -> catchUp(caughtUp));
+            }
+        });
     }
 
     /** When the node stops, the threads outlive the replica until Vert.x itself is closed. */

@@ -40,8 +40,6 @@ final class LeaderNews {
         }
         told = NOBODY;
         return Optional.of(
-                "partition "
-                        + partition
-                        + " has no leader: its writes wait until a quorum of nodes is connected");
+                "partition " + partition + " has no leader: its writes wait until a quorum of nodes is connected");
     }
 }

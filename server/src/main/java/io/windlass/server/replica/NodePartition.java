@@ -63,18 +63,13 @@ public final class NodePartition {
             if (now.leader(number).equals(Optional.of(node))) {
                 now.placement()
                         .of(number)
-                        .ifPresent(
-                                place ->
-                                        directory.announce(
-                                                number, now.term(number), version, place.nodes()));
+                        .ifPresent(place -> directory.announce(number, now.term(number), version, place.nodes()));
             }
-            verticle.replicas(
-                    directory
-                            .replicas(number, version)
-                            .filter(any -> now.leader(number).isEmpty())
-                            .orElse(now.replicas(number)));
-            verticle.leadership()
-                    .reported(now.leader(number).filter(leader -> !leader.equals(node)));
+            verticle.replicas(directory
+                    .replicas(number, version)
+                    .filter(any -> now.leader(number).isEmpty())
+                    .orElse(now.replicas(number)));
+            verticle.leadership().reported(now.leader(number).filter(leader -> !leader.equals(node)));
         }
     }
 
@@ -87,31 +82,20 @@ public final class NodePartition {
     public Future<Void> start(HostedPartition own, Runnable onChange) {
         replica = Optional.of(own);
         isReady = false;
-        changing =
-                own.deploy()
-                        .compose(
-                                done ->
-                                        view.isPlaced()
-                                                ? Future.succeededFuture()
-                                                : verticle.serve());
+        changing = own.deploy().compose(done -> view.isPlaced() ? Future.succeededFuture() : verticle.serve());
         home(own.watch().failedOnce()).onSuccess(done -> onChange.run());
         home(changing.compose(done -> own.ready()).compose(done -> verticle.serve()))
-                .onSuccess(
-                        done -> {
-                            isReady = true;
-                            onChange.run();
-                        });
-        return changing.compose(done -> home(own.watch().removed()))
-                .compose(
-                        done -> {
-                            LOG.info(
-                                    "partition {} has moved to other nodes, and is deleted here",
-                                    number);
-                            replica = Optional.empty();
-                            isReady = false;
-                            changing = home(own.end());
-                            return changing;
-                        });
+                .onSuccess(done -> {
+                    isReady = true;
+                    onChange.run();
+                });
+        return changing.compose(done -> home(own.watch().removed())).compose(done -> {
+            LOG.info("partition {} has moved to other nodes, and is deleted here", number);
+            replica = Optional.empty();
+            isReady = false;
+            changing = home(own.end());
+            return changing;
+        });
     }
 
     /** Whether requests are decided, and the partition does not wait for this node's replica. */
@@ -139,24 +123,16 @@ public final class NodePartition {
         return Stream.concat(all.stream().filter(NodePartition::hasFailed), all.stream())
                 .flatMap(partition -> partition.trouble().stream())
                 .findFirst()
-                .or(
-                        () ->
-                                unled.size() > all.size() / 2
-                                        ? Optional.of(
-                                                ReplicaStatus.atStart(unled.get(0).number)
-                                                        .trouble())
-                                        : Optional.empty());
+                .or(() -> unled.size() > all.size() / 2
+                        ? Optional.of(ReplicaStatus.atStart(unled.get(0).number).trouble())
+                        : Optional.empty());
     }
 
     /** A replica that moves in is no trouble. */
     private Optional<String> trouble() {
         boolean isPlaced = view.placement().of(number).isPresent();
         return standing()
-                .filter(
-                        own ->
-                                isPlaced
-                                        ? !own.isRunning() && (verticle.isLocal() || isNeeded())
-                                        : own.isInTrouble())
+                .filter(own -> isPlaced ? !own.isRunning() && (verticle.isLocal() || isNeeded()) : own.isInTrouble())
                 .map(ReplicaStatus::trouble);
     }
 
@@ -174,18 +150,14 @@ public final class NodePartition {
 
     /** Call once a second. */
     public void share() {
-        replica.ifPresent(
-                own -> own.share(view.placement().of(number).map(place -> place.target().get(0))));
+        replica.ifPresent(own -> own.share(
+                view.placement().of(number).map(place -> place.target().get(0))));
     }
 
     /** Finishes what is in flight and closes the log. */
     public Future<Void> undeploy() {
         return changing.transform(any -> deployed)
-                .transform(
-                        id ->
-                                id.succeeded()
-                                        ? context.owner().undeploy(id.result())
-                                        : Future.succeededFuture());
+                .transform(id -> id.succeeded() ? context.owner().undeploy(id.result()) : Future.succeededFuture());
     }
 
     /**
@@ -196,7 +168,8 @@ public final class NodePartition {
         return view.placement()
                 .of(number)
                 .filter(place -> place.nodes().contains(node))
-                .filter(place -> voters.contains(node) || voters.size() < place.nodes().size())
+                .filter(place ->
+                        voters.contains(node) || voters.size() < place.nodes().size())
                 .isPresent();
     }
 

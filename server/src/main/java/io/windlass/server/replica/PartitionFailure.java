@@ -18,8 +18,7 @@ public record PartitionFailure(Throwable cause) {
 
     /** Wraps {@code thrown}, unwrapping an {@code UncheckedIOException}. */
     public static PartitionFailure of(Throwable thrown) {
-        return new PartitionFailure(
-                thrown instanceof UncheckedIOException wrapped ? wrapped.getCause() : thrown);
+        return new PartitionFailure(thrown instanceof UncheckedIOException wrapped ? wrapped.getCause() : thrown);
     }
 
     /**
@@ -68,8 +67,7 @@ public record PartitionFailure(Throwable cause) {
             return "the disk is full: free disk space, and it continues by itself";
         }
         if (isOutOfFiles()) {
-            return "the process has too many open files; raise its limit, for example with"
-                    + " LimitNOFILE of systemd";
+            return "the process has too many open files; raise its limit, for example with" + " LimitNOFILE of systemd";
         }
         return isOfDisk()
                 ? "its disk failed, "

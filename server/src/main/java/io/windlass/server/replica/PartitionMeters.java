@@ -50,49 +50,36 @@ public final class PartitionMeters {
         this.number = Integer.toString(partition);
         for (Feature<?> feature : features) {
             for (MessageType<?> type : feature.events()) {
-                Counter counter =
-                        Counter.builder("windlass_events")
-                                .description("Events committed")
-                                .tag("partition", number)
-                                .tag("type", type.name())
-                                .register(registry);
+                Counter counter = Counter.builder("windlass_events")
+                        .description("Events committed")
+                        .tag("partition", number)
+                        .tag("type", type.name())
+                        .register(registry);
                 events.put(type.number(), counter);
             }
             feature.businessEvents().forEach(name -> businessEvents.put(name, business(name)));
         }
-        this.commits =
-                AnswerTimes.timer("windlass_frame_commit")
-                        .description("Commit latency, from the decision of a frame to its commit")
-                        .tag("partition", number)
-                        .register(registry);
-        this.syncs =
-                Timer.builder("windlass_log_sync")
-                        .description("Duration of a write and fsync of the log")
-                        .tag("partition", number)
-                        .publishPercentileHistogram()
-                        .minimumExpectedValue(SYNC_MIN)
-                        .maximumExpectedValue(SYNC_MAX)
-                        .register(registry);
-        this.snapshots =
-                Timer.builder("windlass_snapshot")
-                        .description("Duration of a snapshot of the partition's tables")
-                        .tag("partition", number)
-                        .register(registry);
-        this.failedSnapshots =
-                counter(
-                        "windlass_snapshot_failures",
-                        "Snapshots that could not be written or loaded");
+        this.commits = AnswerTimes.timer("windlass_frame_commit")
+                .description("Commit latency, from the decision of a frame to its commit")
+                .tag("partition", number)
+                .register(registry);
+        this.syncs = Timer.builder("windlass_log_sync")
+                .description("Duration of a write and fsync of the log")
+                .tag("partition", number)
+                .publishPercentileHistogram()
+                .minimumExpectedValue(SYNC_MIN)
+                .maximumExpectedValue(SYNC_MAX)
+                .register(registry);
+        this.snapshots = Timer.builder("windlass_snapshot")
+                .description("Duration of a snapshot of the partition's tables")
+                .tag("partition", number)
+                .register(registry);
+        this.failedSnapshots = counter("windlass_snapshot_failures", "Snapshots that could not be written or loaded");
         this.bytes = counter("windlass_log_bytes", "Bytes of frames made durable");
-        this.freedBytes =
-                counter("windlass_log_freed_bytes", "Bytes of old segments that were removed");
+        this.freedBytes = counter("windlass_log_freed_bytes", "Bytes of old segments that were removed");
         this.errors =
-                counter(
-                        "windlass_partition_errors",
-                        "Requests that failed with an internal error in a partition");
-        this.failures =
-                counter(
-                        "windlass_partition_failures",
-                        "Failures after which the partition was restarted");
+                counter("windlass_partition_errors", "Requests that failed with an internal error in a partition");
+        this.failures = counter("windlass_partition_failures", "Failures after which the partition was restarted");
     }
 
     private Counter business(String name) {
@@ -122,8 +109,7 @@ public final class PartitionMeters {
                 .description("Memory used by the tables")
                 .register(registry);
         gauge("windlass_table_limit_bytes", tableLimitBytes::getAsLong)
-                .description(
-                        "Memory limit of the tables; at three quarters nothing new can be created")
+                .description("Memory limit of the tables; at three quarters nothing new can be created")
                 .register(registry);
         gauge("windlass_writable", () -> isWritable ? 1 : 0)
                 .description("0 while the partition refuses writes because the disk is full")
@@ -138,9 +124,7 @@ public final class PartitionMeters {
     /** Registers the replica lag gauge. */
     void watchLag(ReplicaLag lag) {
         gauge("windlass_replica_lag_seconds", lag::seconds)
-                .description(
-                        "Replication lag: the time that the replica needs to catch"
-                                + " up with the leader")
+                .description("Replication lag: the time that the replica needs to catch" + " up with the leader")
                 .register(registry);
     }
 

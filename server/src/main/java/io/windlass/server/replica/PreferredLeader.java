@@ -31,8 +31,7 @@ public final class PreferredLeader {
      * @param nodes the names of all nodes, including this one
      * @param isReachable whether a node is connected
      */
-    public PreferredLeader(
-            int partition, String self, List<String> nodes, Predicate<String> isReachable) {
+    public PreferredLeader(int partition, String self, List<String> nodes, Predicate<String> isReachable) {
         this.self = self;
         this.preferred = nodes.stream().sorted().toList().get((partition - 1) % nodes.size());
         this.isReachable = isReachable;

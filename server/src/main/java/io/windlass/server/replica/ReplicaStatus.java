@@ -74,8 +74,7 @@ public record ReplicaStatus(
         return with(Role.RECOVERING, NOBODY, failure);
     }
 
-    private ReplicaStatus with(
-            Role newRole, Optional<String> newLeader, Optional<String> newFailure) {
+    private ReplicaStatus with(Role newRole, Optional<String> newLeader, Optional<String> newFailure) {
         return new ReplicaStatus(partition, newRole, newLeader, term, sequence, digest, newFailure);
     }
 

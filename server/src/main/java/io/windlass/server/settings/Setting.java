@@ -176,7 +176,9 @@ public enum Setting {
 
     /** The setting with this key. */
     public static Optional<Setting> ofKey(String key) {
-        return Arrays.stream(values()).filter(setting -> setting.key().equals(key)).findFirst();
+        return Arrays.stream(values())
+                .filter(setting -> setting.key().equals(key))
+                .findFirst();
     }
 
     /** The setting of this environment variable. */

@@ -54,8 +54,7 @@ public final class Settings {
     public long count(Setting setting) {
         String text = values.get(setting);
         if (!text.matches("[0-9]{1,18}")) {
-            throw new SettingsException(
-                    setting.key() + " is " + text + ", it has to be a whole number from 0 on");
+            throw new SettingsException(setting.key() + " is " + text + ", it has to be a whole number from 0 on");
         }
         return Long.parseLong(text);
     }
@@ -64,24 +63,22 @@ public final class Settings {
     public String changes() {
         StringJoiner line = new StringJoiner(", ");
         line.setEmptyValue("none");
-        values.forEach(
-                (setting, value) -> {
-                    if (!value.equals(setting.defaultValue())) {
-                        String shown = setting.isHidden() ? "(set, not shown)" : Urls.masked(value);
-                        line.add(setting.key() + "=" + shown);
-                    }
-                });
+        values.forEach((setting, value) -> {
+            if (!value.equals(setting.defaultValue())) {
+                String shown = setting.isHidden() ? "(set, not shown)" : Urls.masked(value);
+                line.add(setting.key() + "=" + shown);
+            }
+        });
         return line.toString();
     }
 
     private SettingsException wrongNumber(Setting setting, int min, int max) {
-        return new SettingsException(
-                setting.key()
-                        + " is "
-                        + values.get(setting)
-                        + ", it has to be a whole number from "
-                        + min
-                        + " to "
-                        + max);
+        return new SettingsException(setting.key()
+                + " is "
+                + values.get(setting)
+                + ", it has to be a whole number from "
+                + min
+                + " to "
+                + max);
     }
 }

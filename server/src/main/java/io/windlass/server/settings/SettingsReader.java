@@ -31,11 +31,9 @@ public final class SettingsReader {
      * {@code windlass}:
      * https://kubernetes.io/docs/concepts/services-networking/service/#environment-variables
      */
-    private static final Pattern OF_KUBERNETES =
-            Pattern.compile(
-                    "WINDLASS_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?"
-                            + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
-                            + "|WINDLASS_(\\w+_)?PORT=(tcp|udp|sctp)://.*");
+    private static final Pattern OF_KUBERNETES = Pattern.compile("WINDLASS_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?"
+            + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)=.*"
+            + "|WINDLASS_(\\w+_)?PORT=(tcp|udp|sctp)://.*");
 
     /** Variables of the verbs that call a node. */
     private static final Set<String> OF_CLIENTS =
@@ -91,13 +89,9 @@ public final class SettingsReader {
      * The settings that a node would have, for a verb beside it. Variables that are no settings are
      * left to the node to refuse.
      */
-    public static Settings ofVerb(
-            Optional<Path> file, Map<String, String> variables, Map<String, String> assignments) {
+    public static Settings ofVerb(Optional<Path> file, Map<String, String> variables, Map<String, String> assignments) {
         SettingsReader reader = new SettingsReader();
-        file.or(
-                        () ->
-                                Optional.of(reader.home.resolve(USUAL_FILE))
-                                        .filter(path -> !Files.notExists(path)))
+        file.or(() -> Optional.of(reader.home.resolve(USUAL_FILE)).filter(path -> !Files.notExists(path)))
                 .ifPresent(reader::file);
         Map<String, String> known = new HashMap<>(variables);
         known.keySet().removeIf(variable -> keyOf(variable).isEmpty());
@@ -130,30 +124,21 @@ public final class SettingsReader {
      * Kubernetes sets.
      */
     public SettingsReader environment(Map<String, String> variables) {
-        variables.forEach(
-                (variable, value) -> {
-                    if (isSetting(variable, value)) {
-                        String key =
-                                keyOf(variable).orElseThrow(() -> unknown("variable " + variable));
-                        if (variables.containsKey(variable + FILE_VARIABLE)) {
-                            throw new SettingsException(
-                                    "set "
-                                            + variable
-                                            + " or "
-                                            + variable
-                                            + FILE_VARIABLE
-                                            + ", not both");
-                        }
-                        set(key, value, caller, variable);
-                    }
-                });
+        variables.forEach((variable, value) -> {
+            if (isSetting(variable, value)) {
+                String key = keyOf(variable).orElseThrow(() -> unknown("variable " + variable));
+                if (variables.containsKey(variable + FILE_VARIABLE)) {
+                    throw new SettingsException("set " + variable + " or " + variable + FILE_VARIABLE + ", not both");
+                }
+                set(key, value, caller, variable);
+            }
+        });
         return this;
     }
 
     private static Optional<String> keyOf(String variable) {
         String plain = variable.replaceFirst(FILE_VARIABLE + "$", "");
-        return Setting.ofVariable(plain)
-                .map(setting -> setting.key() + (plain.equals(variable) ? "" : FILE_KEY));
+        return Setting.ofVariable(plain).map(setting -> setting.key() + (plain.equals(variable) ? "" : FILE_KEY));
     }
 
     private static boolean isSetting(String variable, String value) {
@@ -169,10 +154,9 @@ public final class SettingsReader {
             String assignment = i + 1 < arguments.size() ? arguments.get(i + 1) : "";
             int equals = assignment.indexOf('=');
             if (!arguments.get(i).equals("--set") || equals < 0) {
-                throw new SettingsException(
-                        "cannot read the argument "
-                                + arguments.get(i)
-                                + ": use --settings FILE first, then --set key=value");
+                throw new SettingsException("cannot read the argument "
+                        + arguments.get(i)
+                        + ": use --settings FILE first, then --set key=value");
             }
             set(assignment.substring(0, equals), assignment.substring(equals + 1), caller, "--set");
         }
@@ -183,8 +167,7 @@ public final class SettingsReader {
     private void set(String key, String value, Path base, String where) {
         boolean isFile = key.endsWith(FILE_KEY);
         String plain = isFile ? key.substring(0, key.length() - FILE_KEY.length()) : key;
-        Setting setting =
-                Setting.ofKey(plain).orElseThrow(() -> unknown("key " + key + " in " + where));
+        Setting setting = Setting.ofKey(plain).orElseThrow(() -> unknown("key " + key + " in " + where));
         if (isFile) {
             valueFiles.put(setting, base.resolve(value));
             return;
@@ -196,9 +179,7 @@ public final class SettingsReader {
 
     /** The settings from all sources; reads the files of values that nothing has overridden. */
     public Settings settings() {
-        valueFiles.forEach(
-                (setting, file) ->
-                        values.put(setting, ValueFile.read(setting.key() + FILE_KEY, file)));
+        valueFiles.forEach((setting, file) -> values.put(setting, ValueFile.read(setting.key() + FILE_KEY, file)));
         return new Settings(values);
     }
 
@@ -219,8 +200,7 @@ public final class SettingsReader {
         StringJoiner values = new StringJoiner(",");
         for (JsonNode value : node) {
             if (!value.isValueNode()) {
-                throw new SettingsException(
-                        path + " in " + file + " must be a list of plain values");
+                throw new SettingsException(path + " in " + file + " must be a list of plain values");
             }
             values.add(value.asText());
         }

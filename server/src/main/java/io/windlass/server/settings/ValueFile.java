@@ -40,9 +40,6 @@ public final class ValueFile {
         if (text.isBlank()) {
             throw new SettingsException(place + " is empty");
         }
-        return text.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty())
-                .collect(Collectors.joining(","));
+        return text.lines().map(String::strip).filter(line -> !line.isEmpty()).collect(Collectors.joining(","));
     }
 }

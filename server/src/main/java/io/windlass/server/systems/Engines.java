@@ -44,8 +44,7 @@ public final class Engines {
         this.partitions = config.groups().of(GroupKind.LIVE).partitions();
         this.kafka = config.kafka().map(settings -> KafkaSink.start(vertx, settings));
         this.ledger = config.ledger().map(settings -> KafkaSink.start(vertx, settings));
-        this.business =
-                config.businessEvents().map(settings -> KafkaSink.start(vertx, settings, true));
+        this.business = config.businessEvents().map(settings -> KafkaSink.start(vertx, settings, true));
         this.redis = config.redis().map(settings -> RedisClient.start(vertx, settings));
         this.queue = QueueBackend.of(config, vertx);
         this.mirror = redis.map(RedisSink::new);
@@ -65,20 +64,9 @@ public final class Engines {
      * partitions start.
      */
     public void announce(NodeService service, List<Feature<?>> features, Outside outside) {
-        webhooks =
-                partition ->
-                        find(features, WebhooksFeature.class)
-                                .flatMap(
-                                        hooks ->
-                                                find(features, WalletFeature.class)
-                                                        .map(
-                                                                wallet ->
-                                                                        new WebhookSink(
-                                                                                service,
-                                                                                hooks,
-                                                                                wallet,
-                                                                                outside,
-                                                                                partition - 1)));
+        webhooks = partition -> find(features, WebhooksFeature.class)
+                .flatMap(hooks -> find(features, WalletFeature.class)
+                        .map(wallet -> new WebhookSink(service, hooks, wallet, outside, partition - 1)));
     }
 
     private static <F> Optional<F> find(List<Feature<?>> features, Class<F> type) {
@@ -87,9 +75,7 @@ public final class Engines {
 
     /** Stops all sinks. */
     public void stop() {
-        Stream.of(kafka, ledger, business, mirror)
-                .flatMap(Optional::stream)
-                .forEach(EventSink::stop);
+        Stream.of(kafka, ledger, business, mirror).flatMap(Optional::stream).forEach(EventSink::stop);
         queue.stop();
     }
 
@@ -102,8 +88,7 @@ public final class Engines {
     /** The Redis store of user locations, if Redis is configured and {@code isWanted}. */
     Optional<Positions> positions(Vertx vertx, boolean isWanted) {
         return redis.filter(client -> isWanted)
-                .<Positions>map(
-                        client -> new RedisPositions(vertx, client, new SystemClock(), POSITIONS));
+                .<Positions>map(client -> new RedisPositions(vertx, client, new SystemClock(), POSITIONS));
     }
 
     public QueueBackend queue() {

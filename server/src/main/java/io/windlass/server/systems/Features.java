@@ -37,17 +37,15 @@ public final class Features {
     }
 
     /** All features, wired to the given dependencies. */
-    public static List<Feature<?>> with(
-            SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
+    public static List<Feature<?>> with(SortedSets sets, FriendsFeature friends, PaymentSettings payments) {
         Feature<?> wallet = new WalletFeature();
         Feature<?> hotel = new HotelFeature(payments);
         Feature<?> payment = new PaymentFeature(payments);
         Feature<?> alerts = new AlertsFeature();
         Feature<?> leaderboard = new LeaderboardFeature(sets);
-        Set<String> ownEvents =
-                Stream.of(wallet, hotel, leaderboard, payment, alerts)
-                        .flatMap(feature -> feature.webhookEvents().stream())
-                        .collect(Collectors.toSet());
+        Set<String> ownEvents = Stream.of(wallet, hotel, leaderboard, payment, alerts)
+                .flatMap(feature -> feature.webhookEvents().stream())
+                .collect(Collectors.toSet());
         return List.of(
                 wallet,
                 hotel,
@@ -63,7 +61,11 @@ public final class Features {
 
     /** The one of {@code features} that has this class. */
     static <F> F find(List<Feature<?>> features, Class<F> type) {
-        return features.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+        return features.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
     }
 
     private static KeysFeature.Drawn draw(Entropy entropy) {

@@ -9,14 +9,10 @@ import java.util.function.Consumer;
 record FindStart<S>(long sinceNanos, long noted) implements Lookup<S, Long> {
     @Override
     public Finding<S> ask(S committed, Moment now, Consumer<Long> found) {
-        long start =
-                noted > 0
-                        ? sinceNanos
-                        : Math.max(sinceNanos, now.timeNanos() - WebhookSink.FIRST_LOOK_BACK_NANOS);
-        return new Finding.Traced<>(
-                log -> {
-                    long sequence = Math.max(noted, log.until(start - 1));
-                    return state -> Lookup.done(found, sequence);
-                });
+        long start = noted > 0 ? sinceNanos : Math.max(sinceNanos, now.timeNanos() - WebhookSink.FIRST_LOOK_BACK_NANOS);
+        return new Finding.Traced<>(log -> {
+            long sequence = Math.max(noted, log.until(start - 1));
+            return state -> Lookup.done(found, sequence);
+        });
     }
 }

@@ -54,15 +54,14 @@ final class Histories {
         String node = config.peers().node();
 
         List<Integer> numbers = List.copyOf(config.groups().of(GroupKind.LIVE).numbers());
-        TrailStore common =
-                new TrailStore(
-                        vertx,
-                        new SystemClock(),
-                        new TrailPeers(links.apply(PeerLink.LOCATIONS.number()), others),
-                        directory,
-                        days,
-                        room,
-                        meters);
+        TrailStore common = new TrailStore(
+                vertx,
+                new SystemClock(),
+                new TrailPeers(links.apply(PeerLink.LOCATIONS.number()), others),
+                directory,
+                days,
+                room,
+                meters);
         TrailStore.Room share = () -> room.waitingBytes() / numbers.size();
         return new PlacedTrails(
                 vertx,
@@ -70,15 +69,13 @@ final class Histories {
                 new TrailHolders(node, others, numbers, this::holders),
                 links.apply(PeerLink.PARTITION_LOCATIONS.number()),
                 directory,
-                (peers, own) ->
-                        new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));
+                (peers, own) -> new TrailStore(vertx, new SystemClock(), peers, own, days, share, meters));
     }
 
     /** The last locations in {@code trails}, for a new leader. */
     Positions lastPlaces(Optional<PlacedTrails> trails) {
         long freshNanos = config.friends().rules().inactiveNanos();
-        return trails.<Positions>map(
-                        store -> new TrailPositions(store, new SystemClock(), freshNanos))
+        return trails.<Positions>map(store -> new TrailPositions(store, new SystemClock(), freshNanos))
                 .orElse(Positions.NONE);
     }
 }

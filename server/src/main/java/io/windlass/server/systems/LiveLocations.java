@@ -57,16 +57,13 @@ public final class LiveLocations {
         this.histories = new Histories(config, vertx, links, others);
         boolean isOn = config.systems().has(Systems.Name.FRIENDS);
         int days = isOn ? config.friends().historyDays() : 0;
-        this.trails =
-                days == 0
-                        ? Optional.empty()
-                        : Optional.of(
-                                histories.open(root.resolve(TrailStore.DIRECTORY), days, room));
-        this.topic =
-                config.kafka()
-                        .filter(kafka -> isOn && !config.friends().topic().isEmpty())
-                        .map(kafka -> kafka.withTopic(config.friends().topic()))
-                        .map(settings -> new KafkaTrails(vertx, settings, files()));
+        this.trails = days == 0
+                ? Optional.empty()
+                : Optional.of(histories.open(root.resolve(TrailStore.DIRECTORY), days, room));
+        this.topic = config.kafka()
+                .filter(kafka -> isOn && !config.friends().topic().isEmpty())
+                .map(kafka -> kafka.withTopic(config.friends().topic()))
+                .map(settings -> new KafkaTrails(vertx, settings, files()));
     }
 
     private Trails files() {
@@ -89,19 +86,17 @@ public final class LiveLocations {
         return new FriendsFeature(
                 config.friends().rules(),
                 topic.<Trails>map(sent -> sent).orElseGet(this::files),
-                engines.positions(vertx, config.friends().hasRedis())
-                        .orElseGet(() -> histories.lastPlaces(trails)));
+                engines.positions(vertx, config.friends().hasRedis()).orElseGet(() -> histories.lastPlaces(trails)));
     }
 
     /** Starts routing signals between clients and partitions. */
     public void join(NodeService service, List<Feature<?>> features, NodePartitions partitions) {
         histories.follow(partitions);
-        SignalRoutes.Network network =
-                new SignalRoutes.Network(
-                        config.peers().node(),
-                        new SecureRandom().nextInt(),
-                        links.apply(PeerLink.SIGNALS.number()),
-                        new SystemClock());
+        SignalRoutes.Network network = new SignalRoutes.Network(
+                config.peers().node(),
+                new SecureRandom().nextInt(),
+                links.apply(PeerLink.SIGNALS.number()),
+                new SystemClock());
         service.desks().join(vertx, network, features);
     }
 

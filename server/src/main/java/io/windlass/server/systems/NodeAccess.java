@@ -28,20 +28,14 @@ public final class NodeAccess {
     /** Creates the callers without loading anything. */
     public NodeAccess(NodeConfig node, OutboundWiring out, MeterRegistry registry) {
         this.config = node.access();
-        this.provider =
-                config.jwt()
-                        .map(
-                                jwt ->
-                                        new IdentityProvider(
-                                                out.vertx(), jwt, ProviderKeys.source(out, jwt)));
+        this.provider = config.jwt().map(jwt -> new IdentityProvider(out.vertx(), jwt, ProviderKeys.source(out, jwt)));
         KeysFeature keys = Features.find(out.features(), KeysFeature.class);
-        this.callers =
-                new Callers(
-                        node.http().keys(),
-                        node.http()::quota,
-                        new StoredAccess(out.vertx(), out.service(), keys, registry),
-                        provider,
-                        config.isLegacy());
+        this.callers = new Callers(
+                node.http().keys(),
+                node.http()::quota,
+                new StoredAccess(out.vertx(), out.service(), keys, registry),
+                provider,
+                config.isLegacy());
         callers.refused().register(registry);
     }
 
@@ -54,24 +48,18 @@ public final class NodeAccess {
      */
     public Future<?> start() {
         if (config.isLegacy()) {
-            LOG.warn(
-                    "an earlier release began this data directory, so every tenant with the"
-                            + " scope operate can run the cluster, and its scrape jobs can read"
-                            + " files and private addresses. Set access.legacy=off to leave"
-                            + " that to tenant 0");
+            LOG.warn("an earlier release began this data directory, so every tenant with the"
+                    + " scope operate can run the cluster, and its scrape jobs can read"
+                    + " files and private addresses. Set access.legacy=off to leave"
+                    + " that to tenant 0");
         }
         return provider.isEmpty()
                 ? Future.succeededFuture()
                 : provider.get()
                         .start()
-                        .recover(
-                                trouble ->
-                                        config.jwt().orElseThrow().isRemote()
-                                                ? Future.succeededFuture()
-                                                : Future.failedFuture(
-                                                        new IOException(
-                                                                "cannot load jwt.keys: "
-                                                                        + trouble)));
+                        .recover(trouble -> config.jwt().orElseThrow().isRemote()
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(new IOException("cannot load jwt.keys: " + trouble)));
     }
 
     /**
@@ -80,9 +68,7 @@ public final class NodeAccess {
     public void reload(List<ApiKey> keys) {
         provider.ifPresent(IdentityProvider::load);
         if (keys.isEmpty() && !callers.isOpen()) {
-            LOG.error(
-                    "http.keys is empty, which would open the node to everybody: the old"
-                            + " keys stay");
+            LOG.error("http.keys is empty, which would open the node to everybody: the old" + " keys stay");
         } else {
             callers.configure(keys);
             LOG.info("reloaded http.keys: {}", keys.stream().map(ApiKey::id).toList());

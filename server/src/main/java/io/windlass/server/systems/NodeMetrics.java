@@ -64,39 +64,26 @@ public final class NodeMetrics {
             this.parts = Optional.empty();
             return;
         }
-        ClusterPeers nodes =
-                new ClusterPeers(
-                                config.peers().node(),
-                                others,
-                                links,
-                                () -> partitions.leader(GroupKind.METRICS))
-                        .placedOn(
-                                () ->
-                                        FileHolders.of(
-                                                partitions.cluster(),
-                                                config.groups().of(GroupKind.METRICS).first()));
-        Metrics metrics =
-                new Metrics(
-                        vertx,
-                        root.resolve(DIRECTORY),
-                        new Metrics.Budgets(
-                                config.metrics().series(),
-                                config.memory().pool(MemoryPart.SERIES),
-                                config.memory().pool(MemoryPart.QUERIES),
-                                hasDiskRoom),
-                        new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
-                        out.retentionLog(),
-                        config.access().isLegacy());
+        ClusterPeers nodes = new ClusterPeers(
+                        config.peers().node(), others, links, () -> partitions.leader(GroupKind.METRICS))
+                .placedOn(() -> FileHolders.of(
+                        partitions.cluster(),
+                        config.groups().of(GroupKind.METRICS).first()));
+        Metrics metrics = new Metrics(
+                vertx,
+                root.resolve(DIRECTORY),
+                new Metrics.Budgets(
+                        config.metrics().series(),
+                        config.memory().pool(MemoryPart.SERIES),
+                        config.memory().pool(MemoryPart.QUERIES),
+                        hasDiskRoom),
+                new RemoteOutputs.Goals(nodes, config.metrics().forward(), out.egress()),
+                out.retentionLog(),
+                config.access().isLegacy());
         Outside calls = out.calls();
-        NodeAlerts alerts =
-                new NodeAlerts(vertx, metrics, out.alertEntries(), calls, config.ways());
+        NodeAlerts alerts = new NodeAlerts(vertx, metrics, out.alertEntries(), calls, config.ways());
         this.outside = alerts.outside();
-        this.parts =
-                Optional.of(
-                        new Parts(
-                                metrics,
-                                alerts,
-                                config.metrics().topics(vertx, calls, nodes.node())));
+        this.parts = Optional.of(new Parts(metrics, alerts, config.metrics().topics(vertx, calls, nodes.node())));
         metrics.register(registry);
         alerts.register(registry);
     }
@@ -107,10 +94,7 @@ public final class NodeMetrics {
             return http;
         }
         NodeAlerts alerts = parts.get().alerts();
-        return http.with(
-                        parts.get()
-                                .metrics()
-                                .handlers(http.callers(), http.bodies(), alerts, version))
+        return http.with(parts.get().metrics().handlers(http.callers(), http.bodies(), alerts, version))
                 .with(alerts.pushHandlers(http.callers(), http.bodies()))
                 .with(alerts.handlers(http.callers(), http.bodies(), version));
     }

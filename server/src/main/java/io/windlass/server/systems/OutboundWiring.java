@@ -21,16 +21,12 @@ import java.util.List;
  *
  * @param egress the way to other programs
  */
-public record OutboundWiring(
-        Vertx vertx, NodeService service, List<Feature<?>> features, EgressSettings egress) {
+public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> features, EgressSettings egress) {
     private static final int RETENTION_FORMAT = 3;
 
     /** Calls to other programs and to the systems of the node. */
     public Outside calls() {
-        return new OutsideCalls(
-                new HttpCalls(vertx, egress),
-                new NodeCalls(features, service),
-                WebhooksFeature::call);
+        return new OutsideCalls(new HttpCalls(vertx, egress), new NodeCalls(features, service), WebhooksFeature::call);
     }
 
     /** Starts executing the partitions' outbound calls. */
@@ -41,8 +37,7 @@ public record OutboundWiring(
     /** The alert state, which the node's feature of alerts keeps on the log. */
     Entries alertEntries() {
         return new Entries(
-                (plan, onReply) ->
-                        service.run(Features.find(features, AlertsFeature.class), plan, onReply),
+                (plan, onReply) -> service.run(Features.find(features, AlertsFeature.class), plan, onReply),
                 vertx.getOrCreateContext());
     }
 

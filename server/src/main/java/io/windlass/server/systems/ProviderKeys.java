@@ -23,21 +23,10 @@ final class ProviderKeys {
     static Supplier<Future<Buffer>> source(OutboundWiring out, JwtSettings jwt) {
         if (!jwt.isRemote()) {
             return () ->
-                    out.vertx()
-                            .executeBlocking(
-                                    () -> Buffer.buffer(Files.readAllBytes(Path.of(jwt.keys()))),
-                                    false);
+                    out.vertx().executeBlocking(() -> Buffer.buffer(Files.readAllBytes(Path.of(jwt.keys()))), false);
         }
-        Egress egress =
-                new Egress(out.vertx(), out.egress(), new HttpClientOptions(), new PoolOptions());
-        return () ->
-                egress.request(Principal.OWNER, HttpMethod.GET, jwt.keys(), KEYS_MILLIS)
-                        .compose(
-                                request ->
-                                        request.send()
-                                                .compose(
-                                                        response ->
-                                                                ResponseBody.read(
-                                                                        response, KEYS_BYTES_MAX)));
+        Egress egress = new Egress(out.vertx(), out.egress(), new HttpClientOptions(), new PoolOptions());
+        return () -> egress.request(Principal.OWNER, HttpMethod.GET, jwt.keys(), KEYS_MILLIS)
+                .compose(request -> request.send().compose(response -> ResponseBody.read(response, KEYS_BYTES_MAX)));
     }
 }

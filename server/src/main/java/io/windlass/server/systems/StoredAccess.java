@@ -34,11 +34,9 @@ final class StoredAccess implements KeyLog {
         this.home = vertx.getOrCreateContext();
         this.service = service;
         this.feature = feature;
-        this.unrecorded =
-                Counter.builder("windlass.audit.unrecorded")
-                        .description(
-                                "Actions that are in the node's log in place of the audit trail")
-                        .register(registry);
+        this.unrecorded = Counter.builder("windlass.audit.unrecorded")
+                .description("Actions that are in the node's log in place of the audit trail")
+                .register(registry);
     }
 
     @Override
@@ -52,8 +50,7 @@ final class StoredAccess implements KeyLog {
 
     @Override
     public void setTokenSecret(Consumer<Answer> onAnswer) {
-        service.run(
-                feature, feature.settingTokenSecret(), reply -> onAnswer.accept(reply.answer()));
+        service.run(feature, feature.settingTokenSecret(), reply -> onAnswer.accept(reply.answer()));
     }
 
     @Override
@@ -64,23 +61,20 @@ final class StoredAccess implements KeyLog {
             return;
         }
         long timer = vertx.setTimer(PATIENCE_MILLIS, late -> then.run());
-        service.run(
-                feature,
-                feature.recording(caller, action, status),
-                reply -> {
-                    if (!reply.isAccepted()) {
-                        unrecorded.increment();
-                        LOG.warn(
-                                "not in the audit trail: key {} of tenant {}: {} answered {} ({})",
-                                caller.keyId(),
-                                Integer.toUnsignedString(caller.tenant()),
-                                action.replaceAll("\\p{Cntrl}", "?"),
-                                status,
-                                Problem.of(reply.answer()).detail());
-                    }
-                    if (vertx.cancelTimer(timer)) {
-                        then.run();
-                    }
-                });
+        service.run(feature, feature.recording(caller, action, status), reply -> {
+            if (!reply.isAccepted()) {
+                unrecorded.increment();
+                LOG.warn(
+                        "not in the audit trail: key {} of tenant {}: {} answered {} ({})",
+                        caller.keyId(),
+                        Integer.toUnsignedString(caller.tenant()),
+                        action.replaceAll("\\p{Cntrl}", "?"),
+                        status,
+                        Problem.of(reply.answer()).detail());
+            }
+            if (vertx.cancelTimer(timer)) {
+                then.run();
+            }
+        });
     }
 }

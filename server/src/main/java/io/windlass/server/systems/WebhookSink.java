@@ -42,12 +42,7 @@ final class WebhookSink implements EventSink {
     private volatile boolean isIdle;
 
     /** {@code index} is that of the partition in its group. */
-    WebhookSink(
-            NodeService service,
-            WebhooksFeature webhooks,
-            WalletFeature wallet,
-            Outside outside,
-            int index) {
+    WebhookSink(NodeService service, WebhooksFeature webhooks, WalletFeature wallet, Outside outside, int index) {
         this.service = service;
         this.webhooks = webhooks;
         this.wallet = wallet;
@@ -74,69 +69,51 @@ final class WebhookSink implements EventSink {
     public void reached(int partition, long noted, LongConsumer onKnown) {
         Subscribers subscribers = new Subscribers(WalletFeature.BUSINESS_EVENTS);
         Runnable again =
-                () ->
-                        Vertx.currentContext()
-                                .owner()
-                                .setTimer(100, timer -> reached(partition, noted, onKnown));
-        subscribers.ask(
-                service,
-                webhooks,
-                reply -> {
-                    if (!reply.isAccepted()) {
-                        again.run();
-                    } else if (subscribers.isEmpty()) {
-                        isIdle = true;
-                        onKnown.accept(noted);
-                    } else {
-                        begin(
-                                wallet,
-                                subscribers.sinceNanos(),
-                                noted,
-                                sequence -> {
-                                    isIdle = false;
-                                    onKnown.accept(sequence);
-                                },
-                                again);
-                    }
-                });
+                () -> Vertx.currentContext().owner().setTimer(100, timer -> reached(partition, noted, onKnown));
+        subscribers.ask(service, webhooks, reply -> {
+            if (!reply.isAccepted()) {
+                again.run();
+            } else if (subscribers.isEmpty()) {
+                isIdle = true;
+                onKnown.accept(noted);
+            } else {
+                begin(
+                        wallet,
+                        subscribers.sinceNanos(),
+                        noted,
+                        sequence -> {
+                            isIdle = false;
+                            onKnown.accept(sequence);
+                        },
+                        again);
+            }
+        });
     }
 
     /** Finds the last event that is older than every subscription, or has been announced. */
-    private <S> void begin(
-            Feature<S> feature,
-            long sinceNanos,
-            long noted,
-            LongConsumer onKnown,
-            Runnable onFailure) {
+    private <S> void begin(Feature<S> feature, long sinceNanos, long noted, LongConsumer onKnown, Runnable onFailure) {
         long[] sequence = {noted};
-        BoundLookup<S> question =
-                new FindStart<S>(sinceNanos, noted).into(found -> sequence[0] = found);
-        service.run(
-                feature,
-                partitions -> new Plan.Ask<>(Map.of(index, question), Plan.Done::new),
-                reply -> {
-                    if (reply.isAccepted()) {
-                        onKnown.accept(sequence[0]);
-                    } else {
-                        onFailure.run();
-                    }
-                });
+        BoundLookup<S> question = new FindStart<S>(sinceNanos, noted).into(found -> sequence[0] = found);
+        service.run(feature, partitions -> new Plan.Ask<>(Map.of(index, question), Plan.Done::new), reply -> {
+            if (reply.isAccepted()) {
+                onKnown.accept(sequence[0]);
+            } else {
+                onFailure.run();
+            }
+        });
     }
 
     @Override
     public void take(List<Told> notices, Consumer<Boolean> onDone) {
         Subscribers subscribers = new Subscribers(WalletFeature.BUSINESS_EVENTS);
-        subscribers.ask(
-                service,
-                webhooks,
-                reply -> {
-                    if (!reply.isAccepted()) {
-                        onDone.accept(false);
-                        return;
-                    }
-                    isIdle = subscribers.isEmpty();
-                    send(announcements(notices, subscribers), 0, onDone);
-                });
+        subscribers.ask(service, webhooks, reply -> {
+            if (!reply.isAccepted()) {
+                onDone.accept(false);
+                return;
+            }
+            isIdle = subscribers.isEmpty();
+            send(announcements(notices, subscribers), 0, onDone);
+        });
     }
 
     /** An id names the event's time too, since a restored node uses positions again. */
@@ -147,16 +124,14 @@ final class WebhookSink implements EventSink {
             Told told = notices.get(i);
             row = i > 0 && notices.get(i - 1).moment().equals(told.moment()) ? row + 1 : 0;
             if (subscribers.want(told.notice().tenant(), told.type())) {
-                String id =
-                        "wallet-"
-                                + told.moment().position()
-                                + "."
-                                + row
-                                + "-"
-                                + told.moment().timeNanos();
-                all.add(
-                        new Announcement(
-                                told.notice().tenant(), id, told.type(), told.notice().data()));
+                String id = "wallet-"
+                        + told.moment().position()
+                        + "."
+                        + row
+                        + "-"
+                        + told.moment().timeNanos();
+                all.add(new Announcement(
+                        told.notice().tenant(), id, told.type(), told.notice().data()));
             }
         }
         return all;
@@ -171,20 +146,16 @@ final class WebhookSink implements EventSink {
         List<Future<Boolean>> sent = new ArrayList<>();
         for (Announcement announcement : all.subList(from, Math.min(all.size(), from + WINDOW))) {
             Promise<Boolean> taken = Promise.promise();
-            outside.send(
-                    announcement,
-                    result -> taken.complete(result.isSuccess() || result.isRefusal()));
+            outside.send(announcement, result -> taken.complete(result.isSuccess() || result.isRefusal()));
             sent.add(taken.future());
         }
-        Future.join(sent)
-                .onComplete(
-                        done -> {
-                            if (sent.stream().allMatch(Future::result)) {
-                                send(all, from + WINDOW, onDone);
-                            } else {
-                                onDone.accept(false);
-                            }
-                        });
+        Future.join(sent).onComplete(done -> {
+            if (sent.stream().allMatch(Future::result)) {
+                send(all, from + WINDOW, onDone);
+            } else {
+                onDone.accept(false);
+            }
+        });
     }
 
     @Override

@@ -53,8 +53,7 @@ class PackedLayoutTest {
         int currency = Integer.parseInt(bank.group(2)) & 0xFFFF;
         long credit = Long.parseLong(resolve(live, kind, "alice").group(1));
         TransferCommand wanted =
-                new TransferCommand(
-                        TransferOp.TRANSFER, ID, debit, credit, 250, currency, 0, 0, 0, 0, 0);
+                new TransferCommand(TransferOp.TRANSFER, ID, debit, credit, 250, currency, 0, 0, 0, 0, 0);
         Map<String, Object> body = new HashMap<>();
         body.put("from_account", "bank");
         body.put("to_account", "alice");
@@ -72,9 +71,7 @@ class PackedLayoutTest {
                 new TransferResult(
                         0,
                         0,
-                        TransferResult.REPLAYED
-                                | TransferResult.FROM_KNOWN
-                                | TransferResult.TO_KNOWN,
+                        TransferResult.REPLAYED | TransferResult.FROM_KNOWN | TransferResult.TO_KNOWN,
                         moment.sequence(),
                         moment.timeNanos(),
                         -250,
@@ -96,14 +93,12 @@ class PackedLayoutTest {
         }
     }
 
-    private static <S> void refuses(
-            LiveRun<S> live, PackedKind<S> kind, TransferCommand command, boolean isDone) {
+    private static <S> void refuses(LiveRun<S> live, PackedKind<S> kind, TransferCommand command, boolean isDone) {
         Read<Command<S>> read = open(kind, command).command(live.decided(), 0);
         assertEquals(isDone, read instanceof Read.Good<?>, command::toString);
     }
 
-    private static TransferCommand with(
-            TransferCommand wanted, TransferOp op, int flags, int field) {
+    private static TransferCommand with(TransferCommand wanted, TransferOp op, int flags, int field) {
         return new TransferCommand(
                 op,
                 wanted.id(),
@@ -144,15 +139,16 @@ class PackedLayoutTest {
 
     private static <S> Command<S> command(
             Feature<S> feature, LiveRun<S> live, String words, Map<String, Object> fields) {
-        Endpoint<S> endpoint =
-                feature.endpoints().stream()
-                        .filter(found -> words.equals(found.method() + " " + found.path()))
-                        .findFirst()
-                        .orElseThrow();
+        Endpoint<S> endpoint = feature.endpoints().stream()
+                .filter(found -> words.equals(found.method() + " " + found.path()))
+                .findFirst()
+                .orElseThrow();
         Read<Request> read = ReadRequest.read(0, live.shared(), endpoint.fields(), fields);
         Request request = ((Read.Good<Request>) read).value();
         Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
-        return ((Read.Good<Verb.Intent<S>>) submit.reader().read(request)).value().command();
+        return ((Read.Good<Verb.Intent<S>>) submit.reader().read(request))
+                .value()
+                .command();
     }
 
     private static byte[] bytes(Command<?> command) {

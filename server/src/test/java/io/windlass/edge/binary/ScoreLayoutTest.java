@@ -23,12 +23,10 @@ class ScoreLayoutTest {
     private static final int USER_LENGTH_AT = 41;
     private static final int INVALID_ID = 1_110;
 
-    private final CalledFeature<?> leaderboards =
-            new CalledFeature<>(
-                    Features.all().stream()
-                            .filter(feature -> feature.name().equals("leaderboard"))
-                            .findFirst()
-                            .orElseThrow());
+    private final CalledFeature<?> leaderboards = new CalledFeature<>(Features.all().stream()
+            .filter(feature -> feature.name().equals("leaderboard"))
+            .findFirst()
+            .orElseThrow());
 
     @Test
     void leaderboardsReadAndWriteWhatTheProtocolLaysOut() {
@@ -72,7 +70,8 @@ class ScoreLayoutTest {
     private static <S> long openChess(CalledFeature<S> leaderboards) {
         leaderboards.call("POST /v1/leaderboards", "id", "chess");
         PackedKind<S> kind = leaderboards.feature().packed().get(0);
-        Answer resolved = leaderboards.live().ask(kind.resolver().handleOf(0, "chess").question());
+        Answer resolved =
+                leaderboards.live().ask(kind.resolver().handleOf(0, "chess").question());
         Matcher handle = HANDLE.matcher(JsonText.of(resolved));
         assertEquals(true, handle.find(), () -> JsonText.of(resolved));
         return Long.parseLong(handle.group(1));
@@ -87,7 +86,8 @@ class ScoreLayoutTest {
 
     private static <S> Packed<S> submit(CalledFeature<S> leaderboards, byte[] commands) {
         PackedKind<S> kind = leaderboards.feature().packed().get(0);
-        Packed<S> packed = kind.opener().open(new Packed.Caller(0, false), commands).orElseThrow();
+        Packed<S> packed =
+                kind.opener().open(new Packed.Caller(0, false), commands).orElseThrow();
         for (int i = 0; i < packed.count(); i++) {
             leaderboards.live().submit(packed, i);
         }
@@ -96,8 +96,7 @@ class ScoreLayoutTest {
     }
 
     private static ScoreResult result(Packed<?> packed, int index) {
-        return ScoreResult.read(
-                Unpooled.wrappedBuffer(packed.results()), index * ResultLayout.BYTES);
+        return ScoreResult.read(Unpooled.wrappedBuffer(packed.results()), index * ResultLayout.BYTES);
     }
 
     private static void assertScore(Packed<?> packed, int index, long score, long subScore) {

@@ -36,19 +36,17 @@ final class BatchPath<S> {
     private final RequestReader item;
     private final BatchReader reader;
     private final BatchResults results;
-    private final BatchContext around =
-            new BatchContext(Caller.node(0), List.of(), Optional.empty());
+    private final BatchContext around = new BatchContext(Caller.node(0), List.of(), Optional.empty());
     private int unusualCount;
 
     private BatchPath(Machine machine, Feature<S> feature) {
         this.machine = machine;
         this.tables = new MachineTables(machine);
         this.feature = feature;
-        Endpoint<S> endpoint =
-                feature.endpoints().stream()
-                        .filter(one -> one.verb() instanceof Verb.Batch<S>)
-                        .findFirst()
-                        .orElseThrow();
+        Endpoint<S> endpoint = feature.endpoints().stream()
+                .filter(one -> one.verb() instanceof Verb.Batch<S>)
+                .findFirst()
+                .orElseThrow();
         this.verb = (Verb.Batch<S>) endpoint.verb();
         this.item = new RequestReader(verb.item(), endpoint.path(), tables);
         this.reader = new BatchReader(verb.member(), item, BatchLimits.DEFAULT);
@@ -121,16 +119,13 @@ final class BatchPath<S> {
         if (why.isPresent()) {
             return why.toString();
         }
-        unusualCount =
-                (int)
-                        IntStream.range(0, packer.count())
-                                .filter(i -> packer.unusual(i).isPresent())
-                                .count();
+        unusualCount = (int) IntStream.range(0, packer.count())
+                .filter(i -> packer.unusual(i).isPresent())
+                .count();
         PackedCommands<S> commands = packer.packed();
-        int[] places =
-                IntStream.range(0, commands.count())
-                        .filter(i -> commands.partition(i, 1) == 0)
-                        .toArray();
+        int[] places = IntStream.range(0, commands.count())
+                .filter(i -> commands.partition(i, 1) == 0)
+                .toArray();
         boolean[] done = {places.length == 0};
         if (!done[0]) {
             machine.partition().submit(feature, commands, places, () -> done[0] = true);

@@ -23,12 +23,11 @@ class BatchPathsProperties {
     @Test
     void usualItemsAreNoRecords() {
         BatchPath<?> path = BatchPath.fresh();
-        String body =
-                "{\"transfers\":["
-                        + DrawnBatches.usual("0f8fad5b-d9cb-469f-a165-70867728950e")
-                        + ","
-                        + DrawnBatches.usual("t-1")
-                        + "]}";
+        String body = "{\"transfers\":["
+                + DrawnBatches.usual("0f8fad5b-d9cb-469f-a165-70867728950e")
+                + ","
+                + DrawnBatches.usual("t-1")
+                + "]}";
         String answer = path.packed(body.getBytes(StandardCharsets.UTF_8));
         assertTrue(answer.contains("SUCCEEDED"), answer);
         assertEquals(0, path.unusualCount());

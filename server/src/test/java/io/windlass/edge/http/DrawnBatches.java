@@ -12,79 +12,75 @@ import java.util.stream.Stream;
 /** Generates valid and invalid batches of transfers. */
 final class DrawnBatches {
     private static final int ITEMS = 40;
-    private static final List<String> ACCOUNTS =
-            List.of(
-                    "\"bank\"",
-                    "\"alice\"",
-                    "\"bob\"",
-                    "\"eva\"",
-                    "\"nobody\"",
-                    "\"\\u0061lice\"",
-                    "\"al\\/ice\"",
-                    "\"\\ud800\"",
-                    "\"\\ud83d\\ude00\"",
-                    "\"b\u00f6b\"",
-                    "\"\"",
-                    "\" bob\"",
-                    "\"" + "a".repeat(64) + "\"",
-                    "\"" + "a".repeat(65) + "\"",
-                    "\"" + "a".repeat(5_000) + "\"",
-                    "\"" + "a".repeat(70_000) + "\"",
-                    "7",
-                    "null",
-                    "[\"bob\"]",
-                    "{\"a\":1,\"a\":2}");
-    private static final List<String> AMOUNTS =
-            Stream.concat(
-                            Stream.of("1.00", "0.01", "25", "3.5", "900000.00", "0", "0.00")
+    private static final List<String> ACCOUNTS = List.of(
+            "\"bank\"",
+            "\"alice\"",
+            "\"bob\"",
+            "\"eva\"",
+            "\"nobody\"",
+            "\"\\u0061lice\"",
+            "\"al\\/ice\"",
+            "\"\\ud800\"",
+            "\"\\ud83d\\ude00\"",
+            "\"b\u00f6b\"",
+            "\"\"",
+            "\" bob\"",
+            "\"" + "a".repeat(64) + "\"",
+            "\"" + "a".repeat(65) + "\"",
+            "\"" + "a".repeat(5_000) + "\"",
+            "\"" + "a".repeat(70_000) + "\"",
+            "7",
+            "null",
+            "[\"bob\"]",
+            "{\"a\":1,\"a\":2}");
+    private static final List<String> AMOUNTS = Stream.concat(
+                    Stream.of("1.00", "0.01", "25", "3.5", "900000.00", "0", "0.00")
+                            .map(DrawnBatches::quoted),
+                    Stream.concat(
+                            Stream.of(
+                                            "92233720368547758.07",
+                                            "92233720368547758.08",
+                                            "9999999999999999999",
+                                            "99999999999999999999",
+                                            "1.001",
+                                            "01.00",
+                                            "1.",
+                                            ".5",
+                                            "1e3",
+                                            "-1.00",
+                                            "+1",
+                                            "",
+                                            "1\\u002e00",
+                                            "1,00")
                                     .map(DrawnBatches::quoted),
-                            Stream.concat(
-                                    Stream.of(
-                                                    "92233720368547758.07",
-                                                    "92233720368547758.08",
-                                                    "9999999999999999999",
-                                                    "99999999999999999999",
-                                                    "1.001",
-                                                    "01.00",
-                                                    "1.",
-                                                    ".5",
-                                                    "1e3",
-                                                    "-1.00",
-                                                    "+1",
-                                                    "",
-                                                    "1\\u002e00",
-                                                    "1,00")
-                                            .map(DrawnBatches::quoted),
-                                    Stream.of(
-                                            "1",
-                                            "1.00",
-                                            "-0",
-                                            "1e99",
-                                            "1e999999999",
-                                            "1e-999999999",
-                                            "123456789012345678901234567890",
-                                            "true",
-                                            "null")))
-                    .toList();
-    private static final List<String> CURRENCIES =
-            Stream.of("USD", "EUR", "JPY", "usd", "QQQ", "US", "", "\\u0055SD")
-                    .map(DrawnBatches::quoted)
-                    .toList();
-    private static final List<String> MORE =
-            List.of(
-                    "\"strategy\":\"saga\"",
-                    "\"strategy\":\"paxos\"",
-                    "\"wait\":\"applied\"",
-                    "\"wait\":7",
-                    "\"wait\":\"never\"",
-                    "\"note\":\"x\"",
-                    "\"\\ud800\":1",
-                    "\"\":\"\"",
-                    "\"amount\":\"2.00\"",
-                    "\"transaction_id\":\"again\"",
-                    "\"to_account\":[[{\"x\":[1,2]}]]",
-                    "\"deep\":[[[[[[[[[[[[[1]]]]]]]]]]]]]",
-                    "\"deeper\":[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]");
+                            Stream.of(
+                                    "1",
+                                    "1.00",
+                                    "-0",
+                                    "1e99",
+                                    "1e999999999",
+                                    "1e-999999999",
+                                    "123456789012345678901234567890",
+                                    "true",
+                                    "null")))
+            .toList();
+    private static final List<String> CURRENCIES = Stream.of("USD", "EUR", "JPY", "usd", "QQQ", "US", "", "\\u0055SD")
+            .map(DrawnBatches::quoted)
+            .toList();
+    private static final List<String> MORE = List.of(
+            "\"strategy\":\"saga\"",
+            "\"strategy\":\"paxos\"",
+            "\"wait\":\"applied\"",
+            "\"wait\":7",
+            "\"wait\":\"never\"",
+            "\"note\":\"x\"",
+            "\"\\ud800\":1",
+            "\"\":\"\"",
+            "\"amount\":\"2.00\"",
+            "\"transaction_id\":\"again\"",
+            "\"to_account\":[[{\"x\":[1,2]}]]",
+            "\"deep\":[[[[[[[[[[[[[1]]]]]]]]]]]]]",
+            "\"deeper\":[[[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]]");
     private static final List<String> STRANGERS =
             List.of("7", "null", "[]", "\"x\"", "true", "{}", "[{\"a\":1,\"a\":2}]");
     private static final List<String> BLANKS = List.of("", "", "", "", " ", "\n", "\t \r\n");

@@ -14,12 +14,11 @@ import org.junit.jupiter.api.Test;
 /** The result codes of scores in {@code binary-protocol.md} match those of the leaderboard. */
 class ScoreCodesTest {
     /** The reasons for which a score, or the name of a leaderboard, can be refused. */
-    private static final List<LeaderboardRejection> OF_SCORES =
-            List.of(
-                    LeaderboardRejection.LEADERBOARD_NOT_FOUND,
-                    LeaderboardRejection.EVENT_EXISTS_DIFFERENT,
-                    LeaderboardRejection.SCORE_OUT_OF_RANGE,
-                    LeaderboardRejection.LEADERBOARD_SPREAD);
+    private static final List<LeaderboardRejection> OF_SCORES = List.of(
+            LeaderboardRejection.LEADERBOARD_NOT_FOUND,
+            LeaderboardRejection.EVENT_EXISTS_DIFFERENT,
+            LeaderboardRejection.SCORE_OUT_OF_RANGE,
+            LeaderboardRejection.LEADERBOARD_SPREAD);
 
     @Test
     void thePageTellsEveryCodeOfAScore() throws IOException {

@@ -15,13 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** The manifest of a backup is read as it was written, or not at all. */
 class BackupManifestTest {
-    private static final BackupManifest MANIFEST =
-            new BackupManifest(
-                    "2026-11-22T08:30:00.123456789Z",
-                    "1:900,2:874",
-                    List.of(
-                            new Written("groups", sumOf("money=2\n")),
-                            new Written("partitions/1/replica", sumOf("abc"))));
+    private static final BackupManifest MANIFEST = new BackupManifest(
+            "2026-11-22T08:30:00.123456789Z",
+            "1:900,2:874",
+            List.of(new Written("groups", sumOf("money=2\n")), new Written("partitions/1/replica", sumOf("abc"))));
 
     @Test
     void itIsReadAsItWasWritten() throws VerbFailure {
@@ -34,8 +31,7 @@ class BackupManifestTest {
         FileSum.Value sum = sumOf("123456789");
         // The check values of RFC 3720 (CRC32C) and of sha256sum.
         assertEquals("e3069283", sum.crc32c());
-        assertEquals(
-                "15e2b0d3c33891ebb0f1ef609ec419420c20e320ce94c65fbc8c3312448eb225", sum.sha256());
+        assertEquals("15e2b0d3c33891ebb0f1ef609ec419420c20e320ce94c65fbc8c3312448eb225", sum.sha256());
     }
 
     @Test
@@ -44,8 +40,7 @@ class BackupManifestTest {
         for (int at = 0; at < content.length - 1; at++) {
             byte[] changed = content.clone();
             changed[at] ^= 1;
-            VerbFailure refused =
-                    assertThrows(VerbFailure.class, () -> BackupManifest.decode(changed));
+            VerbFailure refused = assertThrows(VerbFailure.class, () -> BackupManifest.decode(changed));
             assertEquals(ExitCode.UNSOUND, refused.code(), "at " + at);
         }
     }

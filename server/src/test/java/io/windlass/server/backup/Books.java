@@ -19,8 +19,7 @@ record Books(Client http, String bank) {
     }
 
     Books open() {
-        String kind =
-                bank.contains(":") ? Bodies.affineAccount("external", "USD") : Bodies.unstriped();
+        String kind = bank.contains(":") ? Bodies.affineAccount("external", "USD") : Bodies.unstriped();
         http.put("/v1/accounts/" + bank, kind).expect(201);
         for (int i = 0; i < CUSTOMERS; i++) {
             http.put("/v1/accounts/c" + i, Bodies.account("customer")).expect(201);
@@ -37,14 +36,12 @@ record Books(Client http, String bank) {
     /** Sends the transfers with these numbers, with descriptions that fill the log. */
     void pay(int from, int to, int descriptionBytes) {
         String ending = ",\"description\":\"" + "x".repeat(descriptionBytes) + "\"}\n";
-        String lines =
-                IntStream.range(from, to)
-                        .mapToObj(number -> transfer(number).replace("}", ending))
-                        .collect(Collectors.joining());
-        String answers =
-                http.send("POST", "/v1/transfers/batch", "application/x-ndjson", lines)
-                        .expect(200)
-                        .body();
+        String lines = IntStream.range(from, to)
+                .mapToObj(number -> transfer(number).replace("}", ending))
+                .collect(Collectors.joining());
+        String answers = http.send("POST", "/v1/transfers/batch", "application/x-ndjson", lines)
+                .expect(200)
+                .body();
         assertEquals(
                 List.of(),
                 answers.lines()
@@ -66,10 +63,9 @@ record Books(Client http, String bank) {
     }
 
     private int posted(String account) {
-        String posted =
-                http.get("/v1/accounts/" + account + "?consistency=strong")
-                        .expect(200)
-                        .at("/posted");
+        String posted = http.get("/v1/accounts/" + account + "?consistency=strong")
+                .expect(200)
+                .at("/posted");
         return new BigDecimal(posted).intValueExact();
     }
 }

@@ -38,7 +38,9 @@ class ObjectStoreIT {
     private static final String FIRST = "archive/partitions/1/00000000000000000001.logz";
     private static final String OLD = "/v1/accounts/c1/statement?limit=5";
 
-    @TempDir private static Path place;
+    @TempDir
+    private static Path place;
+
     private static Weed weed;
 
     @BeforeAll
@@ -54,19 +56,14 @@ class ObjectStoreIT {
     @Test
     void refusalsOfTheStoreAreNamed() throws IOException {
         verb("backup", "--list", "s3://nowhere").refused(1, "NoSuchBucket (create the bucket)");
-        verb(
-                        "backup",
-                        "--list",
-                        Weed.BUCKET,
-                        "--set",
-                        "s3.key=test-key",
-                        "--set",
-                        "s3.secret=wrong")
+        verb("backup", "--list", Weed.BUCKET, "--set", "s3.key=test-key", "--set", "s3.secret=wrong")
                 .refused(1, "SignatureDoesNotMatch (check s3.key");
         verb("backup", "--verify", Weed.BUCKET + "/empty").refused(3, "has no complete backup");
         ObjectStore odd = weed.store("Zürich 1+1%");
         odd.put("a/b", new byte[] {7});
-        assertEquals(List.of("a/b"), odd.list("a").stream().map(ObjectStore.Listed::key).toList());
+        assertEquals(
+                List.of("a/b"),
+                odd.list("a").stream().map(ObjectStore.Listed::key).toList());
         assertArrayEquals(new byte[] {7}, odd.get("a/b").orElseThrow());
         odd.delete("a/b");
         odd.delete("a/b");
@@ -81,38 +78,25 @@ class ObjectStoreIT {
             Books books = new Books(node.client()).open();
             fill(books, 0, TRANSFERS);
             old = books.http().get(OLD).expect(200).at("/rows/4/position");
-            assertTrue(
-                    PartitionFiles.log(1).segments(new FileView(data)).size() > 3,
-                    "the log is too short");
+            assertTrue(PartitionFiles.log(1).segments(new FileView(data)).size() > 3, "the log is too short");
         }
         try (LocalNode node = new LocalNode(data, settings())) {
-            Await.until(
-                    () ->
-                            Files.exists(data.resolve(FIRST + ".stored"))
-                                    && !Files.exists(data.resolve(FIRST)));
+            Await.until(() -> Files.exists(data.resolve(FIRST + ".stored")) && !Files.exists(data.resolve(FIRST)));
             node.client().get(OLD).expect(200).has("/rows/4/position", old);
         }
         weed.freeze(true);
         try (LocalNode node = new LocalNode(data, settings())) {
             Books books = new Books(node.client());
-            CompletableFuture<Got> waiting =
-                    books.http().startGet(OLD, "Accept", "application/json");
+            CompletableFuture<Got> waiting = books.http().startGet(OLD, "Accept", "application/json");
             books.pay(TRANSFERS, TRANSFERS + 10, DESCRIPTION);
-            assertTrue(
-                    books.http()
-                            .post(
-                                    Bodies.TRANSFER_PATH,
-                                    books.transfer(TRANSFERS)
-                                            .replace(
-                                                    "}",
-                                                    ",\"description\":\""
-                                                            + "x".repeat(DESCRIPTION)
-                                                            + "\"}"))
-                            .isReplay());
+            assertTrue(books.http()
+                    .post(
+                            Bodies.TRANSFER_PATH,
+                            books.transfer(TRANSFERS)
+                                    .replace("}", ",\"description\":\"" + "x".repeat(DESCRIPTION) + "\"}"))
+                    .isReplay());
             assertFalse(waiting.isDone(), "the transfers have waited for the old read");
-            assertTrue(
-                    waiting.get().expect(503).at("/detail").contains("has not answered"),
-                    waiting.get()::body);
+            assertTrue(waiting.get().expect(503).at("/detail").contains("has not answered"), waiting.get()::body);
             weed.freeze(false);
             Await.until(() -> books.http().get(OLD).status() == 200);
             books.pay(0, 10, DESCRIPTION);
@@ -123,7 +107,8 @@ class ObjectStoreIT {
             weed.freeze(false);
         }
         Path restored = place.resolve("restored");
-        verb("restore", "--from", Weed.BUCKET + "/backups", "--data", restored.toString()).done();
+        verb("restore", "--from", Weed.BUCKET + "/backups", "--data", restored.toString())
+                .done();
         try (LocalNode node = new LocalNode(restored, List.of("systems=wallet"))) {
             node.client().get(OLD).expect(200).has("/rows/4/position", old);
             assertEquals(TRANSFERS + 20, new Books(node.client()).settled());
@@ -133,14 +118,7 @@ class ObjectStoreIT {
     /** The second backup succeeds without the archive, so it has not read it. */
     private static void backUpTwice(Path data, Books books) throws IOException {
         String[] backup = {
-            "backup",
-            "--data",
-            data.toString(),
-            "--to",
-            Weed.BUCKET + "/backups",
-            "--keep",
-            "1",
-            "--json"
+            "backup", "--data", data.toString(), "--to", Weed.BUCKET + "/backups", "--keep", "1", "--json"
         };
         JsonObject first = verb(backup).done().json();
         books.pay(TRANSFERS + 10, TRANSFERS + 20, DESCRIPTION);
@@ -152,10 +130,10 @@ class ObjectStoreIT {
 
         JsonObject second = verb(backup).done().json();
 
-        assertTrue(
-                second.getLong("added_bytes") < first.getLong("added_bytes") / 2, second::encode);
-        JsonObject verified =
-                verb("backup", "--verify", Weed.BUCKET + "/backups", "--json").done().json();
+        assertTrue(second.getLong("added_bytes") < first.getLong("added_bytes") / 2, second::encode);
+        JsonObject verified = verb("backup", "--verify", Weed.BUCKET + "/backups", "--json")
+                .done()
+                .json();
         assertEquals(second.getString("id"), verified.getString("id"));
     }
 
@@ -183,7 +161,8 @@ class ObjectStoreIT {
                 assertEquals(TRANSFERS, new Books(fresh.client()).settled());
                 time = two.client().get(OLD).at("/rows/4/time");
                 Repository repository = new Repository(weed.store("scheduled"));
-                assertEquals(1, Await.until(repository::ids, ids -> !ids.isEmpty()).size());
+                assertEquals(
+                        1, Await.until(repository::ids, ids -> !ids.isEmpty()).size());
             }
         }
         verb(
@@ -207,9 +186,7 @@ class ObjectStoreIT {
     @Test
     @Tag("long")
     void aPlacedClusterIsBackedUpFromOneNodeAndComesBack() throws Exception {
-        String[] placed = {
-            peers(), "peers.replicas=2", "groups.money.partitions=3", "log.archive.store="
-        };
+        String[] placed = {peers(), "peers.replicas=2", "groups.money.partitions=3", "log.archive.store="};
         String to = Weed.BUCKET + "/placed";
         try (LocalNode one = member(1, "p", placed);
                 LocalNode two = member(2, "p", placed);
@@ -217,16 +194,13 @@ class ObjectStoreIT {
             Stream.of(two, three).forEach(LocalNode::client);
             Books books = new Books(one.client(), "c0:bank").open();
             books.pay(0, 300, 1);
-            CompletableFuture<Void> traffic =
-                    CompletableFuture.runAsync(() -> fill(books, 300, 2_300));
+            CompletableFuture<Void> traffic = CompletableFuture.runAsync(() -> fill(books, 300, 2_300));
             verb("backup", "--data", place.resolve("p1").toString(), "--to", to).done();
             traffic.get();
             assertEquals(
                     2,
                     Stream.of(1, 2, 3)
-                            .filter(
-                                    number ->
-                                            Files.exists(place.resolve("p1/partitions/" + number)))
+                            .filter(number -> Files.exists(place.resolve("p1/partitions/" + number)))
                             .count());
         }
         verb("restore", "--from", to, "--data", place.resolve("q2").toString()).done();
@@ -258,13 +232,12 @@ class ObjectStoreIT {
 
     private static List<String> settings() {
         List<String> all = new ArrayList<>(weed.settings());
-        all.addAll(
-                List.of(
-                        "node.id=1",
-                        "systems=wallet",
-                        "snapshot.bytes=1048576",
-                        "log.archive.days=0",
-                        "log.archive.store=" + Weed.BUCKET + "/archive"));
+        all.addAll(List.of(
+                "node.id=1",
+                "systems=wallet",
+                "snapshot.bytes=1048576",
+                "log.archive.days=0",
+                "log.archive.store=" + Weed.BUCKET + "/archive"));
         return all;
     }
 

@@ -33,7 +33,9 @@ class RepositoryTest {
     private static final int MIB = 1 << 20;
     private static final Instant START = Instant.parse("2026-11-22T08:00:00Z");
 
-    @TempDir private Path place;
+    @TempDir
+    private Path place;
+
     private Repository repository;
     private long nowMillis;
     private int made;
@@ -74,11 +76,10 @@ class RepositoryTest {
                 int keep = 1 + random.nextInt(4);
                 repository.prune(id, keep);
                 model.keySet()
-                        .retainAll(
-                                model.keySet().stream()
-                                        .sorted(Comparator.reverseOrder())
-                                        .limit(keep)
-                                        .toList());
+                        .retainAll(model.keySet().stream()
+                                .sorted(Comparator.reverseOrder())
+                                .limit(keep)
+                                .toList());
             }
             assertTrue(repository.sweep(() -> nowMillis));
             assertHoldsJust(model);
@@ -102,8 +103,7 @@ class RepositoryTest {
             ChunkWriter writer = write(lease, Map.of("a", random(1, 10), "b", new byte[0]));
             Path lock = place.resolve(repository.store().list("locks").get(0).key());
             Files.setLastModifiedTime(
-                    lock,
-                    FileTime.fromMillis(Files.getLastModifiedTime(lock).toMillis() - 200_000));
+                    lock, FileTime.fromMillis(Files.getLastModifiedTime(lock).toMillis() - 200_000));
             nowMillis += 200_000;
 
             assertTrue(repository.sweep(() -> nowMillis));
@@ -167,14 +167,12 @@ class RepositoryTest {
         VerbRun.of("backup", "--list", none).refused(2, "is no repository");
         VerbRun.of("backup", "--to", none, "--keep", "2").refused(2, "needs a repository");
         VerbRun.of("backup", "--delete", none).refused(2, "usage:");
-        for (String wrong :
-                List.of("s3://", "s3:/bucket", "https://host/b", "s3://bucket/../x", "")) {
+        for (String wrong : List.of("s3://", "s3:/bucket", "https://host/b", "s3://bucket/../x", "")) {
             VerbRun.of("backup", "--list", wrong).refused(2, "like s3://bucket/prefix");
         }
         VerbRun.of("backup", "--list", "s3://bucket", "--set", "s3.endpoint=http://127.0.0.1:1")
                 .refused(2, "needs s3.key and s3.secret");
-        VerbRun.of("restore", "--from", none, "--time", "yesterday")
-                .refused(2, "--time has a date");
+        VerbRun.of("restore", "--from", none, "--time", "yesterday").refused(2, "--time has a date");
     }
 
     private void assertHoldsJust(Map<String, Map<String, byte[]>> model) throws IOException {
@@ -184,9 +182,7 @@ class RepositoryTest {
             StoredBackup backup = repository.open(id);
             for (Map.Entry<String, byte[]> file : model.get(id).entrySet()) {
                 assertArrayEquals(file.getValue(), backup.read(file.getKey()).orElseThrow());
-                backup.chunks()
-                        .get(file.getKey())
-                        .forEach(chunk -> needed.add(Repository.mark(chunk.sha256())));
+                backup.chunks().get(file.getKey()).forEach(chunk -> needed.add(Repository.mark(chunk.sha256())));
             }
         }
         assertEquals(needed, repository.marks());

@@ -45,13 +45,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups of a node with three partitions of money come back as books that balance. */
 class RestoreTest {
-    private static final List<String> SETTINGS =
-            List.of("groups.money.partitions=3", "snapshot.events=400");
+    private static final List<String> SETTINGS = List.of("groups.money.partitions=3", "snapshot.events=400");
     private static final int ROUND = 120;
-    private static final String RETENTION =
-            "{\"raw_days\":90,\"minute_days\":400,\"hour_days\":800}";
+    private static final String RETENTION = "{\"raw_days\":90,\"minute_days\":400,\"hour_days\":800}";
 
-    @TempDir private static Path place;
+    @TempDir
+    private static Path place;
+
     private static LocalNode node;
     private static String repository;
     private static JsonObject first;
@@ -73,12 +73,9 @@ class RestoreTest {
         }
         assertEquals(5 * ROUND, books.settled());
         http.put("/v1/topics/orders", "{\"partitions\":1}").expect(201);
-        sampledAt =
-                Await.until(
-                        () ->
-                                http.get("/api/v1/query?query=windlass_ready")
-                                        .at("/data/result/0/value/0"),
-                        time -> !time.isEmpty());
+        sampledAt = Await.until(
+                () -> http.get("/api/v1/query?query=windlass_ready").at("/data/result/0/value/0"),
+                time -> !time.isEmpty());
         Await.until(() -> hasSamplesOnDisk());
         backUp("--to", place.resolve("last").toString());
         last = backUp("--to", repository, "--incremental");
@@ -102,8 +99,7 @@ class RestoreTest {
             Client http = again.client();
             assertEquals(5 * ROUND, new Books(http).settled());
             assertEquals(RETENTION, http.get("/v1/retention").body().strip());
-            http.get("/api/v1/query?query=windlass_ready&time=" + sampledAt)
-                    .has("/data/result/0/value/0", sampledAt);
+            http.get("/api/v1/query?query=windlass_ready&time=" + sampledAt).has("/data/result/0/value/0", sampledAt);
             http.get("/v1/topics/orders").expect(200);
         }
     }
@@ -112,9 +108,7 @@ class RestoreTest {
     void transfersInFlightAtTheTimeEndExactlyOnce() throws IOException {
         // The first transfers of the third round have left the bank, and have not arrived.
         String time =
-                node.client()
-                        .get("/v1/accounts/bank/statement?limit=1000")
-                        .at("/rows/" + (2 * ROUND + 10) + "/time");
+                node.client().get("/v1/accounts/bank/statement?limit=1000").at("/rows/" + (2 * ROUND + 10) + "/time");
         Path data = place.resolve("past");
 
         JsonObject restored = restore(repository, data, "--time", time).done().json();
@@ -154,8 +148,7 @@ class RestoreTest {
     @Test
     void aTimeOutsideOfTheBackupAndAnInterruptedRestoreAreRefused() throws IOException {
         Path data = place.resolve("refused");
-        restore(repository, data, "--time", "2999-01-01T00:00:00Z")
-                .refused(2, "the backup ends at");
+        restore(repository, data, "--time", "2999-01-01T00:00:00Z").refused(2, "the backup ends at");
         restore(repository, data, "--time", "2001-01-01T00:00:00+01:00").refused(2, "is that old");
         restore(repository, data, "--id", "../x").refused(2, "has no backup ../x");
         Files.createDirectories(data.resolve("~restore/partitions"));
@@ -165,10 +158,7 @@ class RestoreTest {
         assertTrue(refused.getMessage().contains("was interrupted"), refused::toString);
         assertEquals(
                 first.getString("positions"),
-                restore(place.resolve("first").toString(), data)
-                        .done()
-                        .json()
-                        .getString("positions"));
+                restore(place.resolve("first").toString(), data).done().json().getString("positions"));
     }
 
     @Test
@@ -180,17 +170,12 @@ class RestoreTest {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         ObjectStores stores = any -> new DirectoryStore(scheduled);
         for (int number : List.of(0, 1)) {
-            nodes.add(
-                    new BackupSchedule(
-                            Optional.of(new StoreConfig.Schedule("here", Duration.ofHours(1), 2)),
-                            stores,
-                            () ->
-                                    BackupSource.of(
-                                            new FileView(place.resolve("data")),
-                                            stores,
-                                            Optional.empty()),
-                            () -> leader[0] == number,
-                            () -> now[0]));
+            nodes.add(new BackupSchedule(
+                    Optional.of(new StoreConfig.Schedule("here", Duration.ofHours(1), 2)),
+                    stores,
+                    () -> BackupSource.of(new FileView(place.resolve("data")), stores, Optional.empty()),
+                    () -> leader[0] == number,
+                    () -> now[0]));
         }
         nodes.get(0).register(meters);
         Files.writeString(scheduled, "a file where the directory should be");
@@ -228,12 +213,7 @@ class RestoreTest {
     private static List<Moment> cut(Path backup, int countersMax) throws IOException {
         FileView disk = new FileView(backup);
         List<LogSettings> logs = Stream.of(1, 2, 3).map(PartitionFiles::log).toList();
-        return new ConsistentCut(
-                        disk,
-                        logs,
-                        ReplayedFeatures.of(disk).get(1),
-                        (partition, at, of) -> {},
-                        countersMax)
+        return new ConsistentCut(disk, logs, ReplayedFeatures.of(disk).get(1), (partition, at, of) -> {}, countersMax)
                 .upTo(Long.MAX_VALUE);
     }
 
@@ -243,25 +223,21 @@ class RestoreTest {
         try (NewDirectory target = NewDirectory.begin(mixed)) {
             for (String name : List.of("last", "first")) {
                 Path from = place.resolve(name);
-                BackupManifest manifest =
-                        BackupManifest.decode(
-                                Files.readAllBytes(from.resolve(BackupManifest.NAME)));
+                BackupManifest manifest = BackupManifest.decode(Files.readAllBytes(from.resolve(BackupManifest.NAME)));
                 sequences.putAll(
                         name.equals("last")
                                 ? manifest.sequences()
                                 : Map.of(behind, manifest.sequences().get(behind)));
                 for (NewDirectory.Written file : manifest.files()) {
-                    if (file.path().startsWith("partitions/" + behind + "/")
-                            == name.equals("first")) {
-                        target.append(
-                                file.path(),
-                                ByteBuffer.wrap(Files.readAllBytes(from.resolve(file.path()))));
+                    if (file.path().startsWith("partitions/" + behind + "/") == name.equals("first")) {
+                        target.append(file.path(), ByteBuffer.wrap(Files.readAllBytes(from.resolve(file.path()))));
                     }
                 }
             }
             target.append(
                     BackupManifest.NAME,
-                    ByteBuffer.wrap(BackupManifest.of(1, sequences, target.written()).encode()));
+                    ByteBuffer.wrap(
+                            BackupManifest.of(1, sequences, target.written()).encode()));
             target.publish();
         }
     }
@@ -277,9 +253,8 @@ class RestoreTest {
     }
 
     private static VerbRun verb(List<String> words, String... options) {
-        return VerbRun.of(
-                Stream.of(words, List.of(options), List.of("--json"))
-                        .flatMap(List::stream)
-                        .toArray(String[]::new));
+        return VerbRun.of(Stream.of(words, List.of(options), List.of("--json"))
+                .flatMap(List::stream)
+                .toArray(String[]::new));
     }
 }

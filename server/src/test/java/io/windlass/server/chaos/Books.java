@@ -86,8 +86,7 @@ final class Books {
     }
 
     private void compareFates(Seen seen) {
-        Map<String, List<Seen.Fate>> fates =
-                seen.fates().stream().collect(Collectors.groupingBy(Seen.Fate::id));
+        Map<String, List<Seen.Fate>> fates = seen.fates().stream().collect(Collectors.groupingBy(Seen.Fate::id));
         entries.forEach(entry -> compare(entry, fates.getOrDefault(entry.order().id(), List.of())));
     }
 
@@ -106,13 +105,12 @@ final class Books {
         if (!seen.isBalanced()) {
             find(Kind.WRONG, "trial balance", "is not balanced");
         }
-        balances.forEach(
-                (account, cents) -> {
-                    Long shown = seen.cents().get(account);
-                    if (!cents.equals(shown)) {
-                        find(Kind.WRONG, account, "has " + shown + ", should have " + cents);
-                    }
-                });
+        balances.forEach((account, cents) -> {
+            Long shown = seen.cents().get(account);
+            if (!cents.equals(shown)) {
+                find(Kind.WRONG, account, "has " + shown + ", should have " + cents);
+            }
+        });
     }
 
     /** Records a fault that another check has found. */
@@ -126,7 +124,9 @@ final class Books {
     }
 
     synchronized long count(Kind kind) {
-        return findings.values().stream().filter(finding -> finding.kind() == kind).count();
+        return findings.values().stream()
+                .filter(finding -> finding.kind() == kind)
+                .count();
     }
 
     private void again(Entry first, Entry again) {
@@ -135,7 +135,10 @@ final class Books {
             find(Kind.DOUBLED, id, "is at " + first.position() + " and " + again.position());
         } else if (!first.answer().body().equals(again.answer().body())
                 || first.answer().status() != again.answer().status()) {
-            find(Kind.WRONG, id, first.answer().body() + " became " + again.answer().body());
+            find(
+                    Kind.WRONG,
+                    id,
+                    first.answer().body() + " became " + again.answer().body());
         }
     }
 

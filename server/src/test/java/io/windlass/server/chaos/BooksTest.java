@@ -123,13 +123,8 @@ class BooksTest {
     }
 
     private static Got answer(String id, int position, boolean isDone) {
-        String says =
-                isDone
-                        ? "\"status\":\"SUCCEEDED\""
-                        : "\"code\":\"insufficient-funds\",\"outcome\":\"rejected\"";
-        String body =
-                String.format(
-                        "{%s,\"transaction_id\":\"%s\",\"position\":\"1:%d\"}", says, id, position);
+        String says = isDone ? "\"status\":\"SUCCEEDED\"" : "\"code\":\"insufficient-funds\",\"outcome\":\"rejected\"";
+        String body = String.format("{%s,\"transaction_id\":\"%s\",\"position\":\"1:%d\"}", says, id, position);
         HttpHeaders none = HttpHeaders.of(Map.of(), (name, value) -> true);
         return new Got(isDone ? 200 : 422, none, body);
     }

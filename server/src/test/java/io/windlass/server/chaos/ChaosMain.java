@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /** {@code scripts/chaos}. Exit codes: 0 nothing was found, 1 something was, 2 wrong arguments. */
 public final class ChaosMain {
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             usage: scripts/chaos [--nodes 1] [--cycles N] [--seed S]
             Kills a node under load N times (20); looks each time whether every answer stands.""";
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -27,8 +26,7 @@ public final class ChaosMain {
 
     /** Runs the cycles and prints {@code cycles=N lost=0 doubled=0 ...} last. */
     public static void main(String[] arguments) throws IOException {
-        Map<String, Long> options =
-                Invocation.read(arguments, Map.of("--nodes", 1L, "--cycles", 20L), USAGE);
+        Map<String, Long> options = Invocation.read(arguments, Map.of("--nodes", 1L, "--cycles", 20L), USAGE);
         System.exit(new ChaosMain(options).run() ? 0 : 1);
     }
 

@@ -77,9 +77,8 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean business(int number) {
-        String body =
-                "{\"name\":\"Shop\",\"latitude\":%d,\"longitude\":%d,\"address\":\"%s\"}"
-                        .formatted(number % 80, number % 170, "d".repeat(300));
+        String body = "{\"name\":\"Shop\",\"latitude\":%d,\"longitude\":%d,\"address\":\"%s\"}"
+                .formatted(number % 80, number % 170, "d".repeat(300));
         return isTaken(http.put("/v1/businesses/b" + number, body));
     }
 
@@ -98,8 +97,7 @@ record Floods(Client http, int redisPort) {
         ByteBuffer out = ByteBuffer.allocate(ITEMS * 128).order(ByteOrder.LITTLE_ENDIAN);
         long now = System.currentTimeMillis();
         for (int i = 0; i < ITEMS; i++) {
-            byte[] labels =
-                    SampleBatch.key(Labels.of(Labels.METRIC, "greedy", "pod", number + "-" + i));
+            byte[] labels = SampleBatch.key(Labels.of(Labels.METRIC, "greedy", "pod", number + "-" + i));
             // A series and its sample in protobuf; the time is a varint of six bytes.
             out.put((byte) 0x0A).put((byte) (labels.length + 18)).put(labels);
             out.put((byte) 0x12).put((byte) 16).put((byte) 0x09).putDouble(i).put((byte) 0x10);
@@ -108,12 +106,11 @@ record Floods(Client http, int redisPort) {
             }
         }
         byte[] body = Snappy.compress(Arrays.copyOf(out.array(), out.position()));
-        HttpRequest write =
-                HttpRequest.newBuilder(http.base().resolve("/api/v1/write"))
-                        .header("Content-Type", "application/x-protobuf")
-                        .header("Content-Encoding", "snappy")
-                        .POST(HttpRequest.BodyPublishers.ofByteArray(body))
-                        .build();
+        HttpRequest write = HttpRequest.newBuilder(http.base().resolve("/api/v1/write"))
+                .header("Content-Type", "application/x-protobuf")
+                .header("Content-Encoding", "snappy")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                .build();
         try {
             return isTaken(Client.send(http.http(), write));
         } catch (IOException | InterruptedException e) {
@@ -128,11 +125,9 @@ record Floods(Client http, int redisPort) {
     }
 
     private boolean payment(int number) {
-        String body =
-                """
+        String body = """
                 {"payment_id":"p%d","buyer":"u1","return_url":"https://shop.example/","orders":\
-                [{"order_id":"o%1$d","seller_id":"s1","amount":"30.00","currency":"USD"}]}"""
-                        .formatted(number);
+                [{"order_id":"o%1$d","seller_id":"s1","amount":"30.00","currency":"USD"}]}""".formatted(number);
         return isTaken(http.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}"))
                 && isTaken(http.post("/v1/payments", body))
                 && isTaken(http.post("/v1/payments/p" + number + "/cancel", "{}"));
@@ -143,9 +138,8 @@ record Floods(Client http, int redisPort) {
         String type = "t" + number % 20;
         LocalDate today = LocalDate.now(ZoneOffset.UTC);
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
-        String changes =
-                "{\"changes\":[{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",%s}]}"
-                        .formatted(type, today.plusDays(1), today.plusYears(9), "\"rate\":\"120\"");
+        String changes = "{\"changes\":[{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",%s}]}"
+                .formatted(type, today.plusDays(1), today.plusYears(9), "\"rate\":\"120\"");
         return isTaken(http.put(hotel, "{\"name\":\"Harbour\",\"currency\":\"USD\"}"))
                 && isTaken(http.put(hotel + "/room-types/" + type, room))
                 && isTaken(http.post(hotel + "/inventory", changes));
@@ -156,19 +150,11 @@ record Floods(Client http, int redisPort) {
         String nights = "/inventory?from=" + today + "&to=" + today.plusYears(10);
         IntStream.range(0, count)
                 .parallel()
-                .forEach(
-                        i ->
-                                http.delete(
-                                        "/v1/hotels/h"
-                                                + i / 20
-                                                + "/room-types/t"
-                                                + i % 20
-                                                + nights));
+                .forEach(i -> http.delete("/v1/hotels/h" + i / 20 + "/room-types/t" + i % 20 + nights));
     }
 
     private boolean messages(int number) {
         String body = "{\"messages\":[{\"value\":\"" + "x".repeat(200_000) + number + "\"}]}";
-        return isTaken(http.put("/v1/topics/greedy", "{}"))
-                && isTaken(http.post("/v1/topics/greedy/messages", body));
+        return isTaken(http.put("/v1/topics/greedy", "{}")) && isTaken(http.post("/v1/topics/greedy/messages", body));
     }
 }

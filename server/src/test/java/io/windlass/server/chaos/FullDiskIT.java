@@ -23,7 +23,8 @@ class FullDiskIT {
     private static final int BALLAST_MEBIBYTES = 3;
     private static final int SENT_AGAIN = 50;
 
-    @TempDir private Path mount;
+    @TempDir
+    private Path mount;
 
     private final Books books = new Books();
     private final Salaries salaries = new Salaries(books);
@@ -64,15 +65,14 @@ class FullDiskIT {
     private void readsAndRefuses(Client http, Order refused) {
         Got got = salaries.pay(http, refused);
         got.problem(507, "storage-full", "not-executed", "later");
-        http.put("/v1/accounts/late", "{\"currency\":\"USD\",\"kind\":\"customer\"}").expect(507);
+        http.put("/v1/accounts/late", "{\"currency\":\"USD\",\"kind\":\"customer\"}")
+                .expect(507);
         http.get("/v1/accounts/late").expect(404);
         http.get("/health/ready").expect(200);
         http.get("/v1/info").expect(200);
         String newest = books.orders().get(books.size() - 1).id();
         for (String id : List.of(books.orders().get(0).id(), newest)) {
-            http.get("/v1/transfers/" + id + "?from_account=bank")
-                    .expect(200)
-                    .has("/status", "SUCCEEDED");
+            http.get("/v1/transfers/" + id + "?from_account=bank").expect(200).has("/status", "SUCCEEDED");
         }
         http.get("/v1/transfers/" + refused.id() + "?from_account=bank").expect(404);
         books.compareSums(Seen.of(http, books.accounts(), List.of()));
@@ -80,10 +80,7 @@ class FullDiskIT {
     }
 
     private void writesAgain(RunningServer server, List<Order> refused) {
-        Got got =
-                Await.until(
-                        () -> salaries.pay(server.client(), refused.get(0)),
-                        answer -> answer.status() != 507);
+        Got got = Await.until(() -> salaries.pay(server.client(), refused.get(0)), answer -> answer.status() != 507);
         got.expect(200);
         for (Order order : refused.subList(0, Math.min(SENT_AGAIN, refused.size()))) {
             salaries.pay(server.client(), order).expect(200);

@@ -17,11 +17,9 @@ public final class Invocation {
      * @param usual the default values; a missing seed is chosen anew instead, and {@code --nodes}
      *     must equal its default
      */
-    public static Map<String, Long> read(
-            String[] arguments, Map<String, Long> usual, String usage) {
+    public static Map<String, Long> read(String[] arguments, Map<String, Long> usual, String usage) {
         Optional<Map<String, Long>> options =
-                options(arguments, usual)
-                        .filter(given -> given.get(NODES).equals(usual.get(NODES)));
+                options(arguments, usual).filter(given -> given.get(NODES).equals(usual.get(NODES)));
         if (options.isEmpty()) {
             System.err.println(usage);
             System.exit(2);
@@ -29,8 +27,7 @@ public final class Invocation {
         return options.orElseThrow();
     }
 
-    private static Optional<Map<String, Long>> options(
-            String[] arguments, Map<String, Long> usual) {
+    private static Optional<Map<String, Long>> options(String[] arguments, Map<String, Long> usual) {
         Map<String, Long> options = new HashMap<>(usual);
         options.put(SEED, System.nanoTime() % 1_000_000);
         for (int i = 0; i < arguments.length; i += 2) {

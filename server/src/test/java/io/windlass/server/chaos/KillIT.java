@@ -17,7 +17,8 @@ class KillIT {
     private static final int KILLS_FOR_SEGMENTS = 50;
     private static final long SEED = 20_261_122;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aServerKilledUnderLoadLosesNothingAndDoublesNothing() throws Exception {
@@ -25,9 +26,7 @@ class KillIT {
         chaos.run(KILLS, cycle -> {});
         assertEquals(List.of(), chaos.findings());
         assertEquals(KILLS, chaos.restartMillis().size());
-        assertTrue(
-                KILLS < KILLS_FOR_SEGMENTS || chaos.segments() > 1,
-                "the segments were too large to roll once");
+        assertTrue(KILLS < KILLS_FOR_SEGMENTS || chaos.segments() > 1, "the segments were too large to roll once");
         System.out.println(Summary.of(chaos));
     }
 }

@@ -31,10 +31,9 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
     /** Reports a line for each flood, and returns the payers' books. */
     Books run(Consumer<String> report) throws IOException {
         int redisPort = Launch.freePort();
-        Launch launch =
-                Launch.on(mount.resolve("data"))
-                        .withVariable("JDK_JAVA_OPTIONS=-Xmx" + heap)
-                        .with("resp.port=" + redisPort);
+        Launch launch = Launch.on(mount.resolve("data"))
+                .withVariable("JDK_JAVA_OPTIONS=-Xmx" + heap)
+                .with("resp.port=" + redisPort);
         for (String setting : settings) {
             launch = launch.with(setting);
         }
@@ -61,16 +60,14 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
         boolean fillsDisk = flood.system().equals("queue");
         AtomicInteger sent = new AtomicInteger();
         AtomicBoolean isRefused = new AtomicBoolean();
-        Runnable client =
-                () -> {
-                    while (payers.answers() < answersMin
-                            || !(isRefused.get()
-                                    || (!fillsDisk && payers.answers() >= answersMax))) {
-                        if (!flood.request().test(sent.getAndIncrement())) {
-                            isRefused.set(true);
-                        }
-                    }
-                };
+        Runnable client = () -> {
+            while (payers.answers() < answersMin
+                    || !(isRefused.get() || (!fillsDisk && payers.answers() >= answersMax))) {
+                if (!flood.request().test(sent.getAndIncrement())) {
+                    isRefused.set(true);
+                }
+            }
+        };
         Await.until(() -> payers.answers() > 0);
         payers.takeP99Micros();
         Stream.generate(() -> CompletableFuture.runAsync(client, task -> new Thread(task).start()))
@@ -83,14 +80,8 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
             http.get("/health/ready?system=wallet").expect(200);
         }
         flood.delete().accept(sent.get());
-        Await.untilAsserted(
-                () ->
-                        assertEquals(
-                                "",
-                                http.get("/health/ready")
-                                        .json()
-                                        .path("refusing_writes")
-                                        .toString()));
+        Await.untilAsserted(() -> assertEquals(
+                "", http.get("/health/ready").json().path("refusing_writes").toString()));
         return String.format(
                 Locale.ROOT,
                 "system=%s requests=%d limit_reached=%b p99_us=%d times_idle=%.1f",

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** A short {@link Neighbour} on a node with small budgets. */
 @Tag("long")
 class NeighbourIT {
-    @TempDir private Path mount;
+    @TempDir
+    private Path mount;
 
     @Test
     void payersAreNeverRefusedAndEverySystemWorksAgainAfterTheDeletes() throws Exception {
-        List<String> settings =
-                List.of("log.segment.bytes=1048576", "memory.parts=live=1%,series=2%");
+        List<String> settings = List.of("log.segment.bytes=1048576", "memory.parts=live=1%,series=2%");
         List<String> lines = new ArrayList<>();
         try (Tmpfs disk = Tmpfs.of(mount, 64)) {
             Books books = new Neighbour(disk.mount(), settings, "200m", 50, 150).run(lines::add);

@@ -24,7 +24,8 @@ class OverloadIT {
     private static final int CLIENTS = 400;
     private static final int ROUNDS_MAX = 300;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     private final Books books = new Books();
     private final Salaries salaries = new Salaries(books);
@@ -61,7 +62,8 @@ class OverloadIT {
             assertEquals("1", refusal.header("Retry-After"));
         }
         for (Order order : refused) {
-            http.get("/v1/transfers/" + order.id() + "?from_account=" + order.from()).expect(404);
+            http.get("/v1/transfers/" + order.id() + "?from_account=" + order.from())
+                    .expect(404);
         }
         books.compareSums(Seen.of(http, books.accounts(), List.of()));
         assertEquals(List.of(), books.findings());

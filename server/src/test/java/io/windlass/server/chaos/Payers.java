@@ -32,9 +32,8 @@ final class Payers implements AutoCloseable {
     private synchronized void pay() {
         Order order = salaries.next();
         long began = System.nanoTime();
-        sent.add(
-                http.startPost(Bodies.TRANSFER_PATH, order.body())
-                        .thenAccept(got -> answered(order, got, System.nanoTime() - began)));
+        sent.add(http.startPost(Bodies.TRANSFER_PATH, order.body())
+                .thenAccept(got -> answered(order, got, System.nanoTime() - began)));
     }
 
     private synchronized void answered(Order order, Got got, long nanos) {

@@ -19,33 +19,30 @@ final class Rudeness {
     private static final int MEMBERS = 9_000;
     private static final int UNREAD = 2_000;
 
-    private static final List<String> BROKEN_BODIES =
-            List.of(
-                    "",
-                    "{",
-                    "[]",
-                    "null",
-                    "{\"from_account\":1,\"to_account\":{},\"amount\":-1}",
-                    "{\"from_account\":\"a\",\"to_account\":\"a\",\"amount\":\"1e999\"}",
-                    "[".repeat(30_000));
+    private static final List<String> BROKEN_BODIES = List.of(
+            "",
+            "{",
+            "[]",
+            "null",
+            "{\"from_account\":1,\"to_account\":{},\"amount\":-1}",
+            "{\"from_account\":\"a\",\"to_account\":\"a\",\"amount\":\"1e999\"}",
+            "[".repeat(30_000));
 
-    private static final List<String> ODD_READS =
-            List.of(
-                    "/v1/accounts/bank/balance?at_position=1:99999999999",
-                    "/v1/audit/digest?partition=-1",
-                    "/v1/leaderboards/rude?limit=9223372036854775807",
-                    "/v1/leaderboards/rude/users/u1/around?n=-1",
-                    "/v1/transfers/%00%ff?from_account=%2e%2e",
-                    "/" + "x/".repeat(3_000));
+    private static final List<String> ODD_READS = List.of(
+            "/v1/accounts/bank/balance?at_position=1:99999999999",
+            "/v1/audit/digest?partition=-1",
+            "/v1/leaderboards/rude?limit=9223372036854775807",
+            "/v1/leaderboards/rude/users/u1/around?n=-1",
+            "/v1/transfers/%00%ff?from_account=%2e%2e",
+            "/" + "x/".repeat(3_000));
 
-    private static final List<String> ODD_COMMANDS =
-            List.of(
-                    "ZRANGE rude 0 -9 LIMIT -1 1",
-                    "ZRANGE rude 9223372036854775807 -1",
-                    "ZREVRANGE rude -9223372036854775808 9223372036854775807",
-                    "ZADD rude 1",
-                    "ZINCRBY rude 9223372036854775807 u1",
-                    "EVAL x 0");
+    private static final List<String> ODD_COMMANDS = List.of(
+            "ZRANGE rude 0 -9 LIMIT -1 1",
+            "ZRANGE rude 9223372036854775807 -1",
+            "ZREVRANGE rude -9223372036854775808 9223372036854775807",
+            "ZADD rude 1",
+            "ZINCRBY rude 9223372036854775807 u1",
+            "EVAL x 0");
 
     private final Doors doors;
     private final Random random;
@@ -63,17 +60,15 @@ final class Rudeness {
 
     /** Performs one random act. */
     void next() throws IOException {
-        List<Act> acts =
-                new ArrayList<>(
-                        List.of(
-                                () -> sendNoise(doors.http()),
-                                () -> sendNoise(doors.binary()),
-                                this::comeWithACrowd,
-                                this::hangUpInTheMiddle,
-                                this::readNothing,
-                                () -> post("/v1/wallet/balance-transfer", one(BROKEN_BODIES)),
-                                () -> post("/v1/leaderboards/rude/scores/batch", manyScores()),
-                                () -> ask("GET " + one(ODD_READS), "")));
+        List<Act> acts = new ArrayList<>(List.of(
+                () -> sendNoise(doors.http()),
+                () -> sendNoise(doors.binary()),
+                this::comeWithACrowd,
+                this::hangUpInTheMiddle,
+                this::readNothing,
+                () -> post("/v1/wallet/balance-transfer", one(BROKEN_BODIES)),
+                () -> post("/v1/leaderboards/rude/scores/batch", manyScores()),
+                () -> ask("GET " + one(ODD_READS), "")));
         if (doors.resp() > 0) {
             acts.add(() -> sendNoise(doors.resp()));
             acts.add(this::addTwoLargeSets);
@@ -135,7 +130,11 @@ final class Rudeness {
         StringBuilder scores = new StringBuilder("{\"scores\":[");
         for (int i = 0; i < MEMBERS / 3; i++) {
             scores.append(i == 0 ? "" : ",");
-            scores.append("{\"user\":\"u").append(i).append("\",\"score\":").append(i).append('}');
+            scores.append("{\"user\":\"u")
+                    .append(i)
+                    .append("\",\"score\":")
+                    .append(i)
+                    .append('}');
         }
         return scores.append("]}").toString();
     }

@@ -28,7 +28,9 @@ final class Summary {
     }
 
     private static long count(Chaos chaos, Finding.Kind kind) {
-        return chaos.findings().stream().filter(finding -> finding.kind() == kind).count();
+        return chaos.findings().stream()
+                .filter(finding -> finding.kind() == kind)
+                .count();
     }
 
     /** The nearest-rank percentile; 0 if nothing was measured. */

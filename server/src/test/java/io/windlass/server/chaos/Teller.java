@@ -47,9 +47,7 @@ final class Teller implements AutoCloseable {
         int port = Integer.parseInt(http.get("/v1/info").expect(200).at("/binary_port"));
         ClientOptions options = ClientOptions.at("127.0.0.1", port).withWaitBudget(PATIENCE);
         this.client = on(() -> Client.connect(vertx, options)).await();
-        on(() -> client.accounts(names))
-                .await()
-                .forEach(account -> accounts.put(account.name(), account));
+        on(() -> client.accounts(names)).await().forEach(account -> accounts.put(account.name(), account));
     }
 
     /** Whether the order's id fits the binary protocol. */
@@ -59,42 +57,33 @@ final class Teller implements AutoCloseable {
 
     /** Sends an order; fails if the server does not live long enough to answer. */
     Future<TransferResult> start(Order order) {
-        return on(
-                () ->
-                        client.transfer(
-                                UUID.fromString(order.id()),
-                                accounts.get(order.from()),
-                                accounts.get(order.to()),
-                                order.cents()));
+        return on(() -> client.transfer(
+                UUID.fromString(order.id()), accounts.get(order.from()), accounts.get(order.to()), order.cents()));
     }
 
     /** The answer as HTTP gives it, empty if there is none. */
     Optional<Got> answer(Order order, Future<TransferResult> started) {
         try {
             TransferResult result = started.await();
-            return result.code() == INSUFFICIENT_FUNDS
-                    ? refused(order, result)
-                    : Optional.of(said(order, result));
+            return result.code() == INSUFFICIENT_FUNDS ? refused(order, result) : Optional.of(said(order, result));
         } catch (ClientException dead) {
             return Optional.empty();
         }
     }
 
     private static Got said(Order order, TransferResult result) {
-        String body =
-                String.format(
-                        "{\"status\":\"%s\",\"transaction_id\":\"%s\",\"position\":\"%d:%d\","
-                                + "\"time\":\"%s\",\"from_balance\":\"%s\",\"to_balance\":\"%s\"}",
-                        result.code() == 0 ? "SUCCEEDED" : "code " + result.code(),
-                        order.id(),
-                        result.partition(),
-                        result.sequence(),
-                        Timestamps.format(result.timeNanos()),
-                        Decimals.format(result.fromBalance(), SCALE),
-                        Decimals.format(result.toBalance(), SCALE));
+        String body = String.format(
+                "{\"status\":\"%s\",\"transaction_id\":\"%s\",\"position\":\"%d:%d\","
+                        + "\"time\":\"%s\",\"from_balance\":\"%s\",\"to_balance\":\"%s\"}",
+                result.code() == 0 ? "SUCCEEDED" : "code " + result.code(),
+                order.id(),
+                result.partition(),
+                result.sequence(),
+                Timestamps.format(result.timeNanos()),
+                Decimals.format(result.fromBalance(), SCALE),
+                Decimals.format(result.toBalance(), SCALE));
         boolean isReplay = (result.flags() & TransferResult.REPLAYED) != 0;
-        Map<String, List<String>> headers =
-                isReplay ? Map.of("Idempotency-Replayed", List.of("true")) : Map.of();
+        Map<String, List<String>> headers = isReplay ? Map.of("Idempotency-Replayed", List.of("true")) : Map.of();
         return new Got(200, HttpHeaders.of(headers, (name, value) -> true), body);
     }
 

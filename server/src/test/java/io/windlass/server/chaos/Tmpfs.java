@@ -15,16 +15,13 @@ public record Tmpfs(Path mount) implements AutoCloseable {
     /** Mounts {@code mebibytes} MiB over an empty directory, or skips the test with the reason. */
     static Tmpfs of(Path mount, int mebibytes) {
         Optional<Tmpfs> mounted = tryOf(mount, mebibytes);
-        assumeTrue(
-                mounted.isPresent(),
-                "a tmpfs may not be mounted here, so no disk can be made full");
+        assumeTrue(mounted.isPresent(), "a tmpfs may not be mounted here, so no disk can be made full");
         return mounted.get();
     }
 
     /** Mounts {@code mebibytes} MiB over an empty directory, if this machine allows it. */
     public static Optional<Tmpfs> tryOf(Path mount, int mebibytes) {
-        boolean mounted =
-                run("mount", "-t", "tmpfs", "-o", size(mebibytes), "tmpfs", mount.toString());
+        boolean mounted = run("mount", "-t", "tmpfs", "-o", size(mebibytes), "tmpfs", mount.toString());
         return mounted ? Optional.of(new Tmpfs(mount)) : Optional.empty();
     }
 
@@ -44,11 +41,10 @@ public record Tmpfs(Path mount) implements AutoCloseable {
 
     private static boolean run(String... command) {
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
         } catch (IOException noSuchCommand) {
             return false;

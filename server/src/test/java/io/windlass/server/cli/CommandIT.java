@@ -21,31 +21,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs that call a node, against one whose keys come from a file and that lacks systems. */
 class CommandIT {
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static RunningServer node;
     private static Map<String, String> variables;
     private static Client http;
 
     @BeforeAll
     static void start() throws IOException {
-        JsonObject owner =
-                VerbRun.of("keys", "new", "0", "read+write+operate", "--json").done().json();
-        Path lines =
-                Files.writeString(directory.resolve("lines"), owner.getString("line") + "\r\n");
+        JsonObject owner = VerbRun.of("keys", "new", "0", "read+write+operate", "--json")
+                .done()
+                .json();
+        Path lines = Files.writeString(directory.resolve("lines"), owner.getString("line") + "\r\n");
         Path key = Files.writeString(directory.resolve("key"), owner.getString("key") + "\n");
-        node =
-                Launch.on(directory.resolve("data"))
-                        .withVariable("WINDLASS_HTTP_KEYS_FILE=" + lines)
-                        .with("systems=hotel,places")
-                        .with("psp=none")
-                        .startReady();
+        node = Launch.on(directory.resolve("data"))
+                .withVariable("WINDLASS_HTTP_KEYS_FILE=" + lines)
+                .with("systems=hotel,places")
+                .with("psp=none")
+                .startReady();
         http = new Client(node.client().base(), node.client().http(), owner.getString("key"));
-        variables =
-                Map.of(
-                        "WINDLASS_TARGET",
-                        http.base().getAuthority(),
-                        "WINDLASS_KEY_FILE",
-                        key.toString());
+        variables = Map.of("WINDLASS_TARGET", http.base().getAuthority(), "WINDLASS_KEY_FILE", key.toString());
     }
 
     @AfterAll
@@ -60,14 +56,17 @@ class CommandIT {
     @Test
     void statusShowsTheNodeAlsoToAProbeWithoutAKey() {
         assertTrue(run("status", "--json").done().json().getBoolean("ready"));
-        String text = VerbRun.of("status", "--target", http.base().toString()).done().output();
+        String text =
+                VerbRun.of("status", "--target", http.base().toString()).done().output();
         assertTrue(text.matches("(?s).*\nstate +ready\n.*\nPARTITION .*\n1 .*leading.*"), text);
         run("status", "--target", "127.0.0.1:" + Launch.freePort()).refused(1, "nothing answers");
     }
 
     @Test
     void aKeyIsCreatedListedExpiredAndDeleted() {
-        JsonObject key = run("keys", "create", "till\u202e", "wallet:read", "--json").done().json();
+        JsonObject key = run("keys", "create", "till\u202e", "wallet:read", "--json")
+                .done()
+                .json();
         String id = key.getString("key_id");
         Client till = new Client(http.base(), http.http(), key.getString("key"));
         till.get("/v1/accounts").expect(200);
@@ -75,11 +74,10 @@ class CommandIT {
         assertTrue(listed.matches("(?s)ID .*" + id + " +till\\? +0 +- +wallet:read.*"), listed);
         assertEquals(listed, run("keys", "list").done().output());
         run("keys", "--key", key.getString("key"), "delete", id).refused(1, "keys:");
-        assertFalse(
-                run("keys", "delete", key.getString("key"))
-                        .refused(2, "by its id")
-                        .errors()
-                        .contains(key.getString("key")));
+        assertFalse(run("keys", "delete", key.getString("key"))
+                .refused(2, "by its id")
+                .errors()
+                .contains(key.getString("key")));
 
         run("keys", "expire", id).done();
         till.get("/v1/accounts").expect(401);
@@ -91,7 +89,8 @@ class CommandIT {
     @Test
     void theSampleIsLoadedOnceRemovedAndLoadedAgain() {
         http.put("/v1/accounts/sample-real", "{\"currency\":\"USD\"}").expect(201);
-        http.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\"}").expect(201);
+        http.put("/v1/accounts/bank", "{\"currency\":\"USD\",\"kind\":\"external\"}")
+                .expect(201);
         http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "sample-real", "7.00", "t"))
                 .expect(200);
         assertLoaded();

@@ -33,8 +33,7 @@ class VerbsTest {
 
     @Test
     void theVersionIsThatOfTheBuild() throws IOException {
-        String version =
-                Files.readString(Project.root().resolve("pom.xml")).split("</?version>", 3)[1];
+        String version = Files.readString(Project.root().resolve("pom.xml")).split("</?version>", 3)[1];
         assertEquals(version, BuildInfo.OWN.version(), "in windlass-build.properties");
         assertEquals(BuildInfo.OWN + "\n", VerbRun.of("--version").done().output());
         assertEquals(BuildInfo.OWN + "\n", VerbRun.of("import", "-V").done().output());
@@ -50,14 +49,12 @@ class VerbsTest {
 
     @Test
     void theCommandsInTheTextOfThePagesHaveOptionsThatExist() throws IOException {
-        List<List<String>> commands =
-                PageCommands.of("windlass").stream()
-                        .filter(words -> words.size() > 2 && words.get(0).matches("demo|replay"))
-                        .toList();
+        List<List<String>> commands = PageCommands.of("windlass").stream()
+                .filter(words -> words.size() > 2 && words.get(0).matches("demo|replay"))
+                .toList();
         assertFalse(commands.isEmpty());
         for (List<String> words : commands) {
-            assertDoesNotThrow(
-                    () -> parser().parseArgs(words.toArray(String[]::new)), words::toString);
+            assertDoesNotThrow(() -> parser().parseArgs(words.toArray(String[]::new)), words::toString);
         }
     }
 }

@@ -26,8 +26,10 @@ class ClusterSettingsTest {
     @Test
     void theUnitStartsTheNodeOfEachHost(@TempDir Path data) throws Exception {
         List<String> command = List.of(entry("ExecStart").split("\\s+"));
-        List<String> arguments =
-                command.stream().skip(1).map(word -> word.replace(INSTALLED, CONF + "/")).toList();
+        List<String> arguments = command.stream()
+                .skip(1)
+                .map(word -> word.replace(INSTALLED, CONF + "/"))
+                .toList();
         Disk disk = FileDisk.open(data);
         String[] variable = entry("Environment").split("=", 2);
         for (String host : HOSTS) {

@@ -26,13 +26,15 @@ class ContainerSettingsTest {
 
     @Test
     void eachNodeOfTheComposeFileIsAPeerUnderTheNameOfItsService() throws IOException {
-        JsonNode compose = new YAMLMapper().readTree(FILES.resolve("compose.yaml").toFile());
+        JsonNode compose =
+                new YAMLMapper().readTree(FILES.resolve("compose.yaml").toFile());
         for (Map.Entry<String, JsonNode> service : compose.path("services").properties()) {
             Map<String, String> variables = new HashMap<>();
             for (JsonNode some :
                     List.of(compose.path("x-settings"), service.getValue().path("environment"))) {
                 some.properties()
-                        .forEach(one -> variables.put(one.getKey(), one.getValue().asText()));
+                        .forEach(one ->
+                                variables.put(one.getKey(), one.getValue().asText()));
             }
             assertPeer(service.getKey(), service.getKey(), variables);
         }
@@ -41,8 +43,7 @@ class ContainerSettingsTest {
 
     @Test
     void eachPodIsAPeerUnderItsNameInTheHeadlessService() throws IOException {
-        String[] documents =
-                Files.readString(FILES.resolve("kubernetes.yaml")).split("\n---\n", -1);
+        String[] documents = Files.readString(FILES.resolve("kubernetes.yaml")).split("\n---\n", -1);
         JsonNode set = new YAMLMapper().readTree(documents[documents.length - 1]);
         assertEquals(3, set.at("/spec/replicas").asInt());
         for (int i = 0; i < 3; i++) {
@@ -56,12 +57,10 @@ class ContainerSettingsTest {
     }
 
     private static void assertPeer(String node, String host, Map<String, String> variables) {
-        PeerConfig peers =
-                PeerConfig.of(
-                        new SettingsReader()
-                                .environment(variables)
-                                .arguments(List.of("--set", "http.keys="))
-                                .settings());
+        PeerConfig peers = PeerConfig.of(new SettingsReader()
+                .environment(variables)
+                .arguments(List.of("--set", "http.keys="))
+                .settings());
         assertEquals(node, peers.node());
         assertEquals(3, peers.names().size());
         assertEquals(host, peers.nodes().get(node).host());
@@ -71,7 +70,9 @@ class ContainerSettingsTest {
     @Test
     void aPeerListensOnAnotherHostOrPortThanItsName() {
         assertEquals(Optional.of(new Address("::", 7100)), listen("[::]").listen());
-        assertEquals(Optional.of(new Address("10.0.0.1", 7200)), listen("10.0.0.1:7200").listen());
+        assertEquals(
+                Optional.of(new Address("10.0.0.1", 7200)),
+                listen("10.0.0.1:7200").listen());
         assertEquals(Optional.of("one.example"), listen("").listenHost());
         for (String wrong : List.of("::", "a:0", "a:65536", "a:b")) {
             assertThrows(SettingsException.class, () -> listen(wrong), wrong);
@@ -80,12 +81,7 @@ class ContainerSettingsTest {
 
     private static PeerConfig listen(String text) {
         return PeerConfig.of(
-                new Settings(
-                        Map.of(
-                                Setting.PEERS_NODES,
-                                "1=one.example:7100",
-                                Setting.PEERS_LISTEN,
-                                text)));
+                new Settings(Map.of(Setting.PEERS_NODES, "1=one.example:7100", Setting.PEERS_LISTEN, text)));
     }
 
     @Test

@@ -16,17 +16,18 @@ class EnginesConfigTest {
         for (String servers : List.of("kafka:9092", "a:1,b:2", "a:1, b:2", "[::1]:9092")) {
             assertEquals(
                     servers,
-                    EnginesConfig.kafka(set("kafka.servers=" + servers)).orElseThrow().servers());
+                    EnginesConfig.kafka(set("kafka.servers=" + servers))
+                            .orElseThrow()
+                            .servers());
         }
-        assertTrue(EnginesConfig.redis(set("redis.server=rediss://:word@cache/2")).isPresent());
+        assertTrue(
+                EnginesConfig.redis(set("redis.server=rediss://:word@cache/2")).isPresent());
     }
 
     @Test
     void anAddressThatCanNeverWorkIsRefused() {
-        assertThrows(
-                SettingsException.class, () -> EnginesConfig.kafka(set("kafka.servers=no-port")));
-        assertThrows(
-                SettingsException.class, () -> EnginesConfig.redis(set("redis.server=cache:6379")));
+        assertThrows(SettingsException.class, () -> EnginesConfig.kafka(set("kafka.servers=no-port")));
+        assertThrows(SettingsException.class, () -> EnginesConfig.redis(set("redis.server=cache:6379")));
     }
 
     @Test

@@ -21,7 +21,8 @@ class GroupsTest {
     private static final String BOILER = "/v1/test/readings/boiler";
     private static final int PLACES = 4;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aGroupIsFoundedByItsFirstRequestAndThereAfterARestart() throws IOException {
@@ -31,9 +32,7 @@ class GroupsTest {
                     "# retention by default\n# tenant 0 owns the node\nmoney=1\n",
                     Files.readString(directory.resolve("groups")));
             read(http, 7).expect(200).has("/value", "7");
-            http.get("/v1/info")
-                    .has("/groups/1/name", "metrics")
-                    .has("/partitions/1/partition", "3001");
+            http.get("/v1/info").has("/groups/1/name", "metrics").has("/partitions/1/partition", "3001");
         }
         try (FusedNode node = new FusedNode(directory)) {
             Client http = node.client();
@@ -74,8 +73,9 @@ class GroupsTest {
             // then money moves all the same
             http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "alice", "1.00", "t-1"))
                     .expect(200);
-            long refused =
-                    flood.stream().filter(one -> one.join().body().contains("overloaded")).count();
+            long refused = flood.stream()
+                    .filter(one -> one.join().body().contains("overloaded"))
+                    .count();
             assertTrue(refused > 0, "the group has taken all in");
             node.metrics.blow(0);
         }

@@ -26,8 +26,9 @@ class HttpConfigTest {
         Path file = directory.resolve("windlass.yaml");
         Files.writeString(file, "http:\n  keys:\n    - " + line + "\n    - " + newLine() + "\n");
         assertEquals(2, http(new SettingsReader().file(file).settings()).keys().size());
-        Settings settings =
-                new SettingsReader().environment(Map.of("WINDLASS_HTTP_KEYS", line)).settings();
+        Settings settings = new SettingsReader()
+                .environment(Map.of("WINDLASS_HTTP_KEYS", line))
+                .settings();
         assertEquals(line, http(settings).keys().get(0).line());
         assertEquals("http.keys=(set, not shown)", settings.changes());
     }
@@ -50,11 +51,8 @@ class HttpConfigTest {
 
     @Test
     void aWrongKeyIsNamedByItsPlaceAndNotShown() {
-        String message =
-                assertThrows(
-                                SettingsException.class,
-                                () -> http(set("http.keys=" + newLine() + ",hush")))
-                        .getMessage();
+        String message = assertThrows(SettingsException.class, () -> http(set("http.keys=" + newLine() + ",hush")))
+                .getMessage();
         assertTrue(message.startsWith("number 2 of http.keys"), message);
         assertFalse(message.contains("hush"));
         String twice = newLine();
@@ -68,28 +66,24 @@ class HttpConfigTest {
 
     @Test
     void aKeyForNobodyIsNotMade() {
-        for (List<String> arguments :
-                List.of(
-                        List.of("--new-key", "x"),
-                        List.of("--new-key", "1", "reign"),
-                        List.of("--new-key", "1", "read", "more"))) {
+        for (List<String> arguments : List.of(
+                List.of("--new-key", "x"),
+                List.of("--new-key", "1", "reign"),
+                List.of("--new-key", "1", "read", "more"))) {
             assertThrows(SettingsException.class, () -> NewKey.print(arguments, System.out));
         }
     }
 
     private static Settings set(String... assignments) {
-        List<String> arguments =
-                List.of(assignments).stream()
-                        .flatMap(one -> List.of("--set", one).stream())
-                        .toList();
+        List<String> arguments = List.of(assignments).stream()
+                .flatMap(one -> List.of("--set", one).stream())
+                .toList();
         return new SettingsReader().arguments(arguments).settings();
     }
 
     private static String newLine() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        NewKey.print(
-                List.of("--new-key", "7", "read+operate"),
-                new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        NewKey.print(List.of("--new-key", "7", "read+operate"), new PrintStream(bytes, true, StandardCharsets.UTF_8));
         String text = bytes.toString(StandardCharsets.UTF_8);
         return text.substring(text.lastIndexOf(' ')).strip();
     }

@@ -32,7 +32,8 @@ class MemoryBudgetTest {
     void aSystemThatIsOffLeavesItsPartsToTheOthers() {
         MemoryBudget alone = budget(GIGABYTE, Map.of(Setting.SYSTEMS, "wallet"));
 
-        assertEquals(320_000_000, budget(GIGABYTE, Map.of()).pool(MemoryPart.MONEY).limit());
+        assertEquals(
+                320_000_000, budget(GIGABYTE, Map.of()).pool(MemoryPart.MONEY).limit());
         assertEquals(533, alone.pool(MemoryPart.MONEY).limit() / 1_000_000);
         assertEquals(0, alone.pool(MemoryPart.SERIES).limit());
     }
@@ -48,13 +49,12 @@ class MemoryBudgetTest {
 
     @Test
     void theSettingsOfReleasedVersionsKeepTheirMeaning() {
-        MemoryBudget budget =
-                budget(
-                        GIGABYTE,
-                        Map.of(
-                                Setting.MEMORY_TABLES, "80000000",
-                                Setting.HTTP_BODIES_BYTES, "268435456",
-                                Setting.HTTP_CONNECTIONS, "50000"));
+        MemoryBudget budget = budget(
+                GIGABYTE,
+                Map.of(
+                        Setting.MEMORY_TABLES, "80000000",
+                        Setting.HTTP_BODIES_BYTES, "268435456",
+                        Setting.HTTP_CONNECTIONS, "50000"));
 
         assertEquals(80_000_000, budget.pool(MemoryPart.MONEY).limit());
         assertEquals(20_000_000, budget.pool(MemoryPart.LIVE).limit());
@@ -65,9 +65,8 @@ class MemoryBudgetTest {
 
     @Test
     void aTenantStopsAtItsShareAndAllTenantsAtThePart() {
-        MemoryPool series =
-                budget(GIGABYTE, Map.of(Setting.MEMORY_TENANTS, "7=20%,default=50%"))
-                        .pool(MemoryPart.SERIES);
+        MemoryPool series = budget(GIGABYTE, Map.of(Setting.MEMORY_TENANTS, "7=20%,default=50%"))
+                .pool(MemoryPart.SERIES);
 
         assertTrue(series.ofTenant(7).tryAcquire(22_000_000));
         assertFalse(series.ofTenant(7).tryAcquire(1));
@@ -94,11 +93,8 @@ class MemoryBudgetTest {
                 "SYSTEMS | wallet,kafka | the systems are wallet, payments"
             })
     void aWrongSettingNamesWhatIsPossible(Setting setting, String value, String advice) {
-        String message =
-                assertThrows(
-                                SettingsException.class,
-                                () -> budget(GIGABYTE, Map.of(setting, value)))
-                        .getMessage();
+        String message = assertThrows(SettingsException.class, () -> budget(GIGABYTE, Map.of(setting, value)))
+                .getMessage();
 
         assertTrue(message.contains(advice), message);
     }

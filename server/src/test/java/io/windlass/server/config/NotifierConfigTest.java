@@ -14,11 +14,14 @@ import org.junit.jupiter.api.Test;
 
 class NotifierConfigTest {
     private static NotifierSettings of(String settings) {
-        List<String> arguments =
-                Stream.of(settings.split(" ", -1)).flatMap(one -> Stream.of("--set", one)).toList();
+        List<String> arguments = Stream.of(settings.split(" ", -1))
+                .flatMap(one -> Stream.of("--set", one))
+                .toList();
         Settings read = new SettingsReader().arguments(arguments).settings();
         return NotifierConfig.of(
-                read, HttpConfig.of(read, MemoryBudget.of(read, Systems.ALL, 4L << 30)).settings());
+                read,
+                HttpConfig.of(read, MemoryBudget.of(read, Systems.ALL, 4L << 30))
+                        .settings());
     }
 
     private static Security security(String settings) {
@@ -48,13 +51,8 @@ class NotifierConfigTest {
 
     @Test
     void settingsThatCanNeverWorkAreRefused() {
-        for (String setting :
-                List.of(
-                        "smtp.user=a",
-                        "smtp.tls=yes",
-                        "smtp.verify=no",
-                        "smtp.authority=/nowhere",
-                        "phone.account=AC1")) {
+        for (String setting : List.of(
+                "smtp.user=a", "smtp.tls=yes", "smtp.verify=no", "smtp.authority=/nowhere", "phone.account=AC1")) {
             assertThrows(SettingsException.class, () -> of(setting), setting);
         }
     }

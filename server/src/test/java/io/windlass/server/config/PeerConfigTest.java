@@ -45,14 +45,17 @@ class PeerConfigTest {
     @Test
     void theDirectoryHasAPortOnEachNodeOnlyIfThisOneHasOne() {
         assertTrue(config("a", THREE).directory().isEmpty());
-        Map<Setting, String> values =
-                Map.of(
-                        Setting.NODE_ID, "a",
-                        Setting.PEERS_NODES, THREE,
-                        Setting.DIRECTORY_PORT, "7200");
+        Map<Setting, String> values = Map.of(
+                Setting.NODE_ID, "a",
+                Setting.PEERS_NODES, THREE,
+                Setting.DIRECTORY_PORT, "7200");
         assertEquals(
                 new Address("::1", 7_201),
-                PeerConfig.of(new Settings(values)).directory().orElseThrow().members().get("c"));
+                PeerConfig.of(new Settings(values))
+                        .directory()
+                        .orElseThrow()
+                        .members()
+                        .get("c"));
     }
 
     @Test
@@ -75,7 +78,6 @@ class PeerConfigTest {
     }
 
     private static PeerConfig config(String node, String nodes) {
-        return PeerConfig.of(
-                new Settings(Map.of(Setting.NODE_ID, node, Setting.PEERS_NODES, nodes)));
+        return PeerConfig.of(new Settings(Map.of(Setting.NODE_ID, node, Setting.PEERS_NODES, nodes)));
     }
 }

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DemoIT {
     private static final int LINES = 3_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -45,11 +46,7 @@ class DemoIT {
             assertTrue(number(first, "idempotency-mismatch") > 20, first);
             assertTrue(number(first, "replayed") > 20, first);
             assertEquals(
-                    LINES,
-                    number(first, "accepted")
-                            + number(first, "replayed")
-                            + number(first, "refused"),
-                    first);
+                    LINES, number(first, "accepted") + number(first, "replayed") + number(first, "refused"), first);
             String books = books(first);
             assertTrue(books.startsWith("trial balance             balanced"), first);
             assertEquals(0, demo(sample.toString(), "--target", target), this::output);
@@ -63,9 +60,7 @@ class DemoIT {
     @Test
     void badLinesAreNamedAndTheOthersPosted() throws Exception {
         Path file = directory.resolve("export.csv");
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 \uFEFFFrom,To,Amount,Currency,Id
                 employer,me,2000.00,EUR,1
                 me,landlord,900.00,EUR,2,2026-01-02
@@ -94,7 +89,8 @@ class DemoIT {
     void aNodeWithKeysTakesTheTransfersOnlyWithOne() throws IOException {
         KeySecret secret = KeySecret.draw(new Random(1));
         String line = secret.key("7", "read+write+operate").orElseThrow().line();
-        String file = Files.writeString(directory.resolve("a.csv"), "a,b,1.00,USD,1\n").toString();
+        String file = Files.writeString(directory.resolve("a.csv"), "a,b,1.00,USD,1\n")
+                .toString();
         try (RunningServer node =
                 Launch.on(directory.resolve("data")).with("http.keys=" + line).startReady()) {
             String target = node.client().base().getAuthority();
@@ -128,9 +124,9 @@ class DemoIT {
 
     private int demo(String... arguments) {
         out.reset();
-        Terminal terminal =
-                new Terminal(new PrintStream(out, true), new PrintStream(err, true), Map.of());
-        return Verbs.run(terminal, Stream.concat(Stream.of("demo"), Stream.of(arguments)).toList());
+        Terminal terminal = new Terminal(new PrintStream(out, true), new PrintStream(err, true), Map.of());
+        return Verbs.run(
+                terminal, Stream.concat(Stream.of("demo"), Stream.of(arguments)).toList());
     }
 
     private String output() {

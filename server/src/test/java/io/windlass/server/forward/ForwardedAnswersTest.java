@@ -68,9 +68,8 @@ class ForwardedAnswersTest {
             Endpoint<S> endpoint = endpoints.get(random.nextInt(endpoints.size()));
             Optional<Answer> answer = Optional.empty();
             if (endpoint.verb() instanceof Verb.Submit<S> submit) {
-                answer =
-                        requests.command(endpoint, submit, live.shared())
-                                .map(command -> live.submit(forwarded(commands, command)));
+                answer = requests.command(endpoint, submit, live.shared())
+                        .map(command -> live.submit(forwarded(commands, command)));
                 live.commitAll();
             } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare
                     && prepare.reader().read(requests.request(endpoint, live.shared()))
@@ -89,14 +88,11 @@ class ForwardedAnswersTest {
         }
     }
 
-    private static <S> Verb.Preparation<S> forwarded(
-            CommandCodec<S> codec, Verb.Preparation<S> preparation) {
-        return new Verb.Preparation<>(
-                preparation.inquiry(),
-                () -> {
-                    Verb.Intent<S> intent = preparation.intent().get();
-                    return new Verb.Intent<>(intent.route(), forwarded(codec, intent.command()));
-                });
+    private static <S> Verb.Preparation<S> forwarded(CommandCodec<S> codec, Verb.Preparation<S> preparation) {
+        return new Verb.Preparation<>(preparation.inquiry(), () -> {
+            Verb.Intent<S> intent = preparation.intent().get();
+            return new Verb.Intent<>(intent.route(), forwarded(codec, intent.command()));
+        });
     }
 
     private static ReplyCodec codec(List<? extends Rejection> rejections) {

@@ -34,15 +34,16 @@ class BinaryFuzzIT {
     private static final int HEADER_BYTES = 32;
     private static final int LAST_ERROR = 24;
 
-    private static final List<String> CALLS =
-            List.of(
-                    "102 {\"account_id\":\"alice\"}",
-                    "112 {\"from_account\":\"alice\",\"to_account\":\"bank\",\"amount\":\"0\","
-                            + "\"currency\":\"USD\",\"transaction_id\":\"t-1\"}",
-                    "115 {}",
-                    "121 ");
+    private static final List<String> CALLS = List.of(
+            "102 {\"account_id\":\"alice\"}",
+            "112 {\"from_account\":\"alice\",\"to_account\":\"bank\",\"amount\":\"0\","
+                    + "\"currency\":\"USD\",\"transaction_id\":\"t-1\"}",
+            "115 {}",
+            "121 ");
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static int port;
 
@@ -56,12 +57,11 @@ class BinaryFuzzIT {
 
     @AfterAll
     static void stop() {
-        String complaints =
-                server.stderr()
-                        .lines()
-                        .filter(line -> line.contains(" ERROR ") || line.contains(" WARN "))
-                        .findFirst()
-                        .orElse("");
+        String complaints = server.stderr()
+                .lines()
+                .filter(line -> line.contains(" ERROR ") || line.contains(" WARN "))
+                .findFirst()
+                .orElse("");
         server.close();
         assertEquals("", complaints);
     }
@@ -69,7 +69,8 @@ class BinaryFuzzIT {
     @Test
     void wrongFramesAreRefusedAndChangeNothing() throws IOException {
         Random random = new Random(7);
-        String before = server.client().get("/v1/audit/trial-balance").expect(200).body();
+        String before =
+                server.client().get("/v1/audit/trial-balance").expect(200).body();
         Map<Integer, Integer> errors = new TreeMap<>();
         for (int i = 0; i < FRAMES; i++) {
             byte[] frame = frame(random);

@@ -35,7 +35,9 @@ class FuzzIT {
     /** Rightly logged: {@code /v1/alert-entries/changes} stores any text as a rule. */
     private static final String UNREADABLE_ENTRY = "cannot be read and is left out";
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static int port;
 
@@ -49,13 +51,12 @@ class FuzzIT {
 
     @AfterAll
     static void stop() {
-        String complaints =
-                server.stderr()
-                        .lines()
-                        .filter(line -> line.contains(" ERROR ") || line.contains(" WARN "))
-                        .filter(line -> !line.contains(UNREADABLE_ENTRY))
-                        .findFirst()
-                        .orElse("");
+        String complaints = server.stderr()
+                .lines()
+                .filter(line -> line.contains(" ERROR ") || line.contains(" WARN "))
+                .filter(line -> !line.contains(UNREADABLE_ENTRY))
+                .findFirst()
+                .orElse("");
         server.close();
         assertEquals("", complaints);
     }
@@ -69,7 +70,8 @@ class FuzzIT {
                 .mapToObj(mutator::mutant)
                 .forEach(mutant -> (mutant.isWrong() ? wrong : doubtful).add(mutant));
         assertTrue(wrong.size() > REQUESTS / 2, "of so many are wrong: " + wrong.size());
-        String before = server.client().get("/v1/audit/trial-balance").expect(200).body();
+        String before =
+                server.client().get("/v1/audit/trial-balance").expect(200).body();
         sendAll(wrong);
         assertEquals(before, server.client().get("/v1/audit/trial-balance").body());
         sendAll(doubtful);
@@ -93,13 +95,11 @@ class FuzzIT {
 
     /** Whether the server disconnects before it has read {@code bytes} bytes of a chunked body. */
     private static boolean sendsLessThan(String path, int bytes) throws IOException {
-        byte[] chunk =
-                ("10000\r\n" + " ".repeat(0x10000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-        String head =
-                "POST "
-                        + path
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n";
+        byte[] chunk = ("10000\r\n" + " ".repeat(0x10000) + "\r\n").getBytes(StandardCharsets.US_ASCII);
+        String head = "POST "
+                + path
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Transfer-Encoding: chunked\r\n\r\n";
         try (RawClient wire = new RawClient(port)) {
             wire.send(head.getBytes(StandardCharsets.US_ASCII));
             // The socket buffers take bytes in addition to those that the server reads.

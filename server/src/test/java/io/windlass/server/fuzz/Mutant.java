@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param isWrong whether it must be refused; otherwise it may happen to be valid
  * @param field the field that the refusal must name
  */
-record Mutant(
-        long seed, String what, String head, byte[] body, boolean isWrong, Optional<String> field) {
+record Mutant(long seed, String what, String head, byte[] body, boolean isWrong, Optional<String> field) {
 
     /** The request as it is sent. */
     byte[] bytes() {

@@ -18,68 +18,64 @@ import java.util.Random;
 /** Makes requests that are wrong in one way, each from a seed of its own. */
 final class Mutator {
     private static final String JSON = "application/json";
-    private static final List<String> STRANGE =
-            List.of(
-                    " ",
-                    "!",
-                    "/",
-                    "%",
-                    "\u0000",
-                    "\n",
-                    "\r\n",
-                    "\u001b",
-                    "\u007f",
-                    "\u00e9",
-                    "\u2028",
-                    "\u202e",
-                    "\ufeff",
-                    "\ud83d\ude00",
-                    "\ud800",
-                    "\udc00",
-                    "\"",
-                    "\\",
-                    "..",
-                    "<script>",
-                    "'; drop",
-                    "{}",
-                    "\u0660");
-    private static final List<String> NUMBERS =
-            List.of(
-                    "0",
-                    "-0",
-                    "-1",
-                    "1.5",
-                    "1e3",
-                    "1e400",
-                    "1e-400",
-                    "1e999999999",
-                    "9223372036854775807",
-                    "9223372036854775808",
-                    "-9223372036854775809",
-                    "9".repeat(60),
-                    "9".repeat(5_000));
+    private static final List<String> STRANGE = List.of(
+            " ",
+            "!",
+            "/",
+            "%",
+            "\u0000",
+            "\n",
+            "\r\n",
+            "\u001b",
+            "\u007f",
+            "\u00e9",
+            "\u2028",
+            "\u202e",
+            "\ufeff",
+            "\ud83d\ude00",
+            "\ud800",
+            "\udc00",
+            "\"",
+            "\\",
+            "..",
+            "<script>",
+            "'; drop",
+            "{}",
+            "\u0660");
+    private static final List<String> NUMBERS = List.of(
+            "0",
+            "-0",
+            "-1",
+            "1.5",
+            "1e3",
+            "1e400",
+            "1e-400",
+            "1e999999999",
+            "9223372036854775807",
+            "9223372036854775808",
+            "-9223372036854775809",
+            "9".repeat(60),
+            "9".repeat(5_000));
     private static final List<String> PERCENT =
             List.of("%", "%2", "%zz", "%ff", "%c0%af", "%ed%a0%80", "%f5%80%80%80", "%u0041", "a%");
-    private static final List<String> TYPES =
-            List.of(
-                    "text/plain",
-                    "application/xml",
-                    "application/json; charset=utf-16",
-                    "application/jsonx",
-                    "multipart/form-data; boundary=x",
-                    "*/*");
+    private static final List<String> TYPES = List.of(
+            "text/plain",
+            "application/xml",
+            "application/json; charset=utf-16",
+            "application/jsonx",
+            "multipart/form-data; boundary=x",
+            "*/*");
 
     private final List<Template> templates;
 
     Mutator(List<? extends Feature<?>> features) {
-        templates =
-                features.stream()
-                        .flatMap(feature -> feature.endpoints().stream())
-                        // An endless response would block the pipelined requests after it.
-                        .filter(endpoint -> !(endpoint.verb() instanceof Verb.Watch<?>))
-                        .filter(endpoint -> !(endpoint.verb() instanceof Verb.Converse<?>))
-                        .<Template>map(endpoint -> Template.of((Endpoint<?>) endpoint))
-                        .toList();
+        templates = features.stream()
+                .flatMap(feature -> feature.endpoints().stream())
+                // An endless response would block the pipelined requests after it.
+                .filter(endpoint -> !(endpoint.verb() instanceof Verb.Watch<?>))
+                .filter(endpoint -> !(endpoint.verb() instanceof Verb.Converse<?>))
+                .<Template>map(endpoint -> Template.of((Endpoint<?>) endpoint))
+                .toList();
     }
 
     /** The mutant of a seed. */
@@ -108,10 +104,10 @@ final class Mutator {
         }
         Raw raw = raw(random, field);
         members.put(field.name(), raw.json);
-        boolean isWrong = raw.value.map(v -> field.read(v) instanceof Read.Bad<?>).orElse(true);
+        boolean isWrong =
+                raw.value.map(v -> field.read(v) instanceof Read.Bad<?>).orElse(true);
         // An error of the JSON parser's own limits does not name the field.
-        Optional<String> named =
-                raw.value.isPresent() ? Optional.of(field.name()) : Optional.empty();
+        Optional<String> named = raw.value.isPresent() ? Optional.of(field.name()) : Optional.empty();
         String what = field.name() + " is " + shortened(raw.json);
         String text = template.body(Template.join(members));
         return mutant(seed, what, template, text, isWrong, named);
@@ -196,8 +192,7 @@ final class Mutator {
                 yield bytes(seed, "control character", template, spoilt, true);
             }
             case 5 -> {
-                String head =
-                        template.head(template.target(), TYPES.get(random.nextInt(TYPES.size())));
+                String head = template.head(template.target(), TYPES.get(random.nextInt(TYPES.size())));
                 byte[] body = sound.getBytes(StandardCharsets.UTF_8);
                 yield new Mutant(seed, "another type", head, body, true, Optional.empty());
             }
@@ -245,31 +240,26 @@ final class Mutator {
             String broken = PERCENT.get(random.nextInt(PERCENT.size()));
             return target(seed, template, template.target(Optional.of(field), broken), "");
         }
-        String drawn =
-                random.nextInt(5) == 0
-                        ? field.example().repeat(1 + random.nextInt(200))
-                        : withStrange(random, field.example());
+        String drawn = random.nextInt(5) == 0
+                ? field.example().repeat(1 + random.nextInt(200))
+                : withStrange(random, field.example());
         // Half of a surrogate pair is sent as a question mark, which a name may have.
         String value = new String(drawn.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         String encoded = template.target(Optional.of(field), Template.encode(value));
         // A read of an invalid name may be answered with "not found".
-        boolean isRead =
-                template.endpoint().method() == Endpoint.Method.GET
-                        || template.endpoint().verb() instanceof Verb.Ask<?>;
+        boolean isRead = template.endpoint().method() == Endpoint.Method.GET
+                || template.endpoint().verb() instanceof Verb.Ask<?>;
         Read<?> read = isRead ? field.sought(value) : field.read(value);
         boolean isWrong = read instanceof Read.Bad<?>;
         String named = isWrong ? field.name() : "";
         Mutant mutant = target(seed, template, encoded, named);
-        return new Mutant(
-                seed, mutant.what(), mutant.head(), mutant.body(), isWrong, mutant.field());
+        return new Mutant(seed, mutant.what(), mutant.head(), mutant.body(), isWrong, mutant.field());
     }
 
     private static Mutant target(long seed, Template template, String target, String field) {
-        byte[] body =
-                template.hasBody()
-                        ? template.body(Template.join(template.members()))
-                                .getBytes(StandardCharsets.UTF_8)
-                        : new byte[0];
+        byte[] body = template.hasBody()
+                ? template.body(Template.join(template.members())).getBytes(StandardCharsets.UTF_8)
+                : new byte[0];
         return new Mutant(
                 seed,
                 "target",
@@ -280,23 +270,13 @@ final class Mutator {
     }
 
     private static Mutant body(
-            long seed,
-            String what,
-            Template template,
-            Map<String, String> members,
-            boolean isWrong,
-            Field<?> field) {
+            long seed, String what, Template template, Map<String, String> members, boolean isWrong, Field<?> field) {
         String text = template.body(Template.join(members));
         return mutant(seed, what, template, text, isWrong, Optional.of(field.name()));
     }
 
     private static Mutant mutant(
-            long seed,
-            String what,
-            Template template,
-            String body,
-            boolean isWrong,
-            Optional<String> field) {
+            long seed, String what, Template template, String body, boolean isWrong, Optional<String> field) {
         return new Mutant(
                 seed,
                 what,
@@ -306,8 +286,7 @@ final class Mutator {
                 isWrong ? field : Optional.empty());
     }
 
-    private static Mutant bytes(
-            long seed, String what, Template template, byte[] body, boolean isWrong) {
+    private static Mutant bytes(long seed, String what, Template template, byte[] body, boolean isWrong) {
         String head = template.head(template.target(), JSON);
         return new Mutant(seed, what, head, body, isWrong, Optional.empty());
     }

@@ -107,8 +107,6 @@ record Template(Endpoint<?> endpoint, Endpoint<?> item, Optional<String> member)
     }
 
     private static String example(Field<?> field) {
-        return field.read(field.example()) instanceof Read.Good<?>
-                ? quoted(field.example())
-                : field.example();
+        return field.read(field.example()) instanceof Read.Good<?> ? quoted(field.example()) : field.example();
     }
 }

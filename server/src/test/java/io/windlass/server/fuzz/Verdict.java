@@ -31,26 +31,21 @@ final class Verdict {
         int status = result.at("/http_status").asInt();
         require(status < 500 || status == 501, "the server failed", mutant, response);
         require(!mutant.isWrong() || status >= 400, "accepted", mutant, response);
-        require(
-                status < 400 || !result.at("/code").asText().isEmpty(),
-                "without a code",
-                mutant,
-                response);
+        require(status < 400 || !result.at("/code").asText().isEmpty(), "without a code", mutant, response);
         checkField(mutant, result, response);
     }
 
     private static void checkProblem(Mutant mutant, JsonNode body, RawClient.Response response) {
         String type = response.headers().getOrDefault("content-type", "");
         require(type.equals("application/problem+json"), "no problem", mutant, response);
-        boolean isWhole =
-                body.at("/status").asInt() == response.status()
-                        && body.at("/type")
-                                .asText()
-                                .equals("/problems/" + body.at("/code").asText())
-                        && body.at("/title").isTextual()
-                        && body.at("/detail").isTextual()
-                        && body.at("/outcome").isTextual()
-                        && body.at("/retry").isTextual();
+        boolean isWhole = body.at("/status").asInt() == response.status()
+                && body.at("/type")
+                        .asText()
+                        .equals("/problems/" + body.at("/code").asText())
+                && body.at("/title").isTextual()
+                && body.at("/detail").isTextual()
+                && body.at("/outcome").isTextual()
+                && body.at("/retry").isTextual();
         require(isWhole, "a problem without its members", mutant, response);
         checkField(mutant, body, response);
     }
@@ -75,8 +70,7 @@ final class Verdict {
         }
     }
 
-    private static void require(
-            boolean condition, String trouble, Mutant mutant, RawClient.Response response) {
+    private static void require(boolean condition, String trouble, Mutant mutant, RawClient.Response response) {
         if (!condition) {
             throw new AssertionError(text(trouble, mutant, response));
         }

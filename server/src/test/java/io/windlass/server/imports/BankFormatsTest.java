@@ -19,8 +19,7 @@ import picocli.CommandLine;
  * Exports of banks and payment providers, judged by the change of the account that they lead to.
  */
 class BankFormatsTest {
-    private static final String CAMT =
-            """
+    private static final String CAMT = """
                 <?xml version="1.0" encoding="UTF-8"?>
                 <Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt>
                 <Stmt><Acct><Id><IBAN>DE02120300000000202051</IBAN></Id></Acct>
@@ -35,8 +34,7 @@ class BankFormatsTest {
                 <Ntry><Amt Ccy="EUR">9.00</Amt><CdtDbtInd>DBIT</CdtDbtInd><Sts>PDNG</Sts></Ntry>
                 </Stmt></BkToCstmrStmt></Document>
                 """;
-    private static final String MT940 =
-            """
+    private static final String MT940 = """
                 :20:STARTUMS
                 :25:12030000/202051
                 :28C:1/1
@@ -49,7 +47,8 @@ class BankFormatsTest {
                 -
                 """;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void camtHasItsBookedEntriesAndMustAddUp() throws IOException {
@@ -65,10 +64,7 @@ class BankFormatsTest {
 
     @Test
     void ofxNeedsNoEndTags() throws IOException {
-        assertEquals(
-                "-3.5",
-                change(
-                        """
+        assertEquals("-3.5", change("""
                 OFXHEADER:100
                 DATA:OFXSGML
 
@@ -82,26 +78,17 @@ class BankFormatsTest {
 
     @Test
     void theFeesOfProvidersLeaveTheirNetAmounts() throws IOException {
-        assertEquals(
-                "-0.3",
-                change(
-                        """
+        assertEquals("-0.3", change("""
                 Date,Name,Type,Status,Currency,Gross,Fee,Net,Transaction ID,Balance
                 01/13/2026,Ann,Website Payment,Completed,USD,10.00,-0.59,9.41,A1,9.41
                 01/14/2026,Ann,Payment Refund,Completed,USD,-10.00,0.29,-9.71,A2,-0.30
                 """));
-        assertEquals(
-                "0.41",
-                change(
-                        """
+        assertEquals("0.41", change("""
                 id,Type,Source,Amount,Fee,Net,Currency,Created (UTC),Description
                 txn_1,charge,ch_1,10.00,0.59,9.41,usd,2026-01-13 09:00,Order
                 txn_2,payout,po_1,-9.00,0.00,-9.00,usd,2026-01-14 09:00,Payout
                 """));
-        assertEquals(
-                "6.5",
-                change(
-                        """
+        assertEquals("6.5", change("""
                 TransferWise ID,Date,Amount,Currency,Description,Running Balance,Total fees
                 CARD-2,14-01-2026,-3.50,EUR,Bread,6.50,0.10
                 TRANSFER-1,13-01-2026,10.00,EUR,Top up,10.00,0.00
@@ -151,9 +138,8 @@ class BankFormatsTest {
 
     @Test
     void aClosingBalanceIsNoIncomeHoweverItIsWorded() throws IOException {
-        String file =
-                "date,description,amount\n2026-01-01,Balance brought forward,€50\n"
-                        + "2026-01-03,Tea,€-3\n2026-01-31,%s,€47";
+        String file = "date,description,amount\n2026-01-01,Balance brought forward,€50\n"
+                + "2026-01-03,Tea,€-3\n2026-01-31,%s,€47";
 
         assertEquals("-3", change(file.formatted("Balance as of 31 Jan")));
         assertEquals("-3", change(file.formatted("Balance at January 31st 2026")));
@@ -167,7 +153,8 @@ class BankFormatsTest {
     }
 
     private void refused(String text, String cure) {
-        String message = assertThrows(UnclearFileException.class, () -> change(text)).getMessage();
+        String message =
+                assertThrows(UnclearFileException.class, () -> change(text)).getMessage();
         assertTrue(message.contains(cure), message);
     }
 
@@ -175,8 +162,7 @@ class BankFormatsTest {
     private String change(String text, String... arguments) throws IOException {
         BankOptions options = new BankOptions();
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(arguments);
-        Path file =
-                Files.writeString(directory.resolve("file"), text, Charset.forName("windows-1252"));
+        Path file = Files.writeString(directory.resolve("file"), text, Charset.forName("windows-1252"));
         BigDecimal sum = BigDecimal.ZERO;
         for (ImportedTransfer one :
                 BookFile.read(file, Optional.empty(), options).orElseThrow().transfers()) {

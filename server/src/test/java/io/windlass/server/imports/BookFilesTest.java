@@ -15,20 +15,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Journals and bank exports give the right bookings, or a message that names the cause. */
 class BookFilesTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void banksWriteTheSameTwoPaymentsInManyWays() throws IOException {
-        List<String> files =
-                List.of(
-                        "Date,Amount,Currency\n2026-01-02,1250.00,EUR\n"
-                                + "2026-01-13,-3.5,EUR\nTotal,1246.5",
-                        "\uFEFFKonto;1\r\n\r\nBuchungstag;Betrag (€)\r\n"
-                                + "13.01.26;3,50-\r\n2.1.26;1.250,00",
-                        "Date,Debit,Credit\n01/02/2026,,\"€1,250.00\"\n01/13/2026,€3.50,0.00\n",
-                        "Datum\tAf Bij\tBedrag (EUR)\n20260102\tBij\t1250\n20260113\tAf\t3,50\n",
-                        "Date,Amount,State\n2 Jan 2026,€1250,\n"
-                                + "13-Jan-26,(€3.50),\n1/1/26,€9,PENDING");
+        List<String> files = List.of(
+                "Date,Amount,Currency\n2026-01-02,1250.00,EUR\n" + "2026-01-13,-3.5,EUR\nTotal,1246.5",
+                "\uFEFFKonto;1\r\n\r\nBuchungstag;Betrag (€)\r\n" + "13.01.26;3,50-\r\n2.1.26;1.250,00",
+                "Date,Debit,Credit\n01/02/2026,,\"€1,250.00\"\n01/13/2026,€3.50,0.00\n",
+                "Datum\tAf Bij\tBedrag (EUR)\n20260102\tBij\t1250\n20260113\tAf\t3,50\n",
+                "Date,Amount,State\n2 Jan 2026,€1250,\n" + "13-Jan-26,(€3.50),\n1/1/26,€9,PENDING");
         for (String file : files) {
             assertEquals(
                     List.of(
@@ -41,8 +38,7 @@ class BookFilesTest {
 
     @Test
     void anEntryBecomesTransfersThatLeaveItsSums() throws IOException {
-        String journal =
-                """
+        String journal = """
                 account cash
                     note mine
                 2026/1/2 * (7) lunch ; with Bob
@@ -81,16 +77,14 @@ class BookFilesTest {
     }
 
     private void refused(String text, String cure) {
-        String message = assertThrows(UnclearFileException.class, () -> read(text)).getMessage();
+        String message =
+                assertThrows(UnclearFileException.class, () -> read(text)).getMessage();
         assertTrue(message.startsWith("line 2: ") && message.contains(cure), message);
     }
 
     private List<String> read(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), text);
-        return BookFile.read(file, Optional.empty(), new BankOptions())
-                .orElseThrow()
-                .transfers()
-                .stream()
+        return BookFile.read(file, Optional.empty(), new BankOptions()).orElseThrow().transfers().stream()
                 .map(booking -> booking.content().replaceAll("\0+", " "))
                 .toList();
     }

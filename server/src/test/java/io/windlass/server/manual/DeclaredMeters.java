@@ -21,23 +21,20 @@ import java.util.stream.Stream;
  * the text; {@code MetricsTest} compares the result with what running nodes report.
  */
 public final class DeclaredMeters {
-    private static final List<String> MODULES =
-            List.of("server", "verticles/edge", "verticles/metrics");
+    private static final List<String> MODULES = List.of("server", "verticles/edge", "verticles/metrics");
 
     /** A call such as {@code Gauge.builder(} or {@code counter(}, then the name, then the rest. */
-    private static final Pattern DECLARATION =
-            Pattern.compile(
-                    "(?i)((gauge|count|timer|info)\\w*(?:\\.builder)?)\\((?:\\)\\s*\\.name\\()?"
-                            + "[\\w\\s,]*\"(windlass[._][a-z_.]+)\"(.*?;)\n",
-                    Pattern.DOTALL);
+    private static final Pattern DECLARATION = Pattern.compile(
+            "(?i)((gauge|count|timer|info)\\w*(?:\\.builder)?)\\((?:\\)\\s*\\.name\\()?"
+                    + "[\\w\\s,]*\"(windlass[._][a-z_.]+)\"(.*?;)\n",
+            Pattern.DOTALL);
 
     private static final Pattern HELP = Pattern.compile("\"([^\"\n]* [^\"\n]*)\"\\s*[,)]");
     private static final Pattern LABELS = Pattern.compile("\\.(?:tags?|labelNames)\\((.*)");
     private static final Pattern WORD = Pattern.compile("\"([a-z_]+)\"");
     private static final Map<String, String> TYPES =
             Map.of("gauge", "gauge", "info", "gauge", "count", "counter", "timer", "timer");
-    private static final Map<String, String> SUFFIXES =
-            Map.of("gauge", "", "counter", "_total", "timer", "_seconds");
+    private static final Map<String, String> SUFFIXES = Map.of("gauge", "", "counter", "_total", "timer", "_seconds");
 
     /** A meter; its {@code type} is {@code gauge}, {@code counter} or {@code timer}. */
     public record Meter(String type, SortedSet<String> labels, String help) {}
@@ -48,8 +45,7 @@ public final class DeclaredMeters {
     public static SortedMap<String, Meter> all() throws IOException {
         SortedMap<String, Meter> meters = new TreeMap<>();
         for (String module : MODULES) {
-            try (Stream<Path> files =
-                    Files.walk(Project.root().resolve(module + "/src/main/java"))) {
+            try (Stream<Path> files = Files.walk(Project.root().resolve(module + "/src/main/java"))) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     String source = Files.readString(file).replaceAll("\"\\s+\\+ \"", "");
                     DECLARATION.matcher(source).results().forEach(one -> add(meters, one, source));

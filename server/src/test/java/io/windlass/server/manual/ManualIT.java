@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ManualIT {
     private static final int COMMANDS_MIN = 3;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @Execution(ExecutionMode.CONCURRENT)

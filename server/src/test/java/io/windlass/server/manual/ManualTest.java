@@ -44,9 +44,7 @@ class ManualTest {
     void theReadmeListsThePagesOfTheIndex() throws IOException {
         String readme = Files.readString(Project.root().resolve("README.md"));
         String listed = readme.substring(readme.indexOf("## Manual"), readme.indexOf("[CONTRIB"));
-        assertEquals(
-                all(ROW, ManualPages.read("index").replace("../", "")),
-                all(LINK, listed.replace(FOLDER, "")));
+        assertEquals(all(ROW, ManualPages.read("index").replace("../", "")), all(LINK, listed.replace(FOLDER, "")));
     }
 
     @Test
@@ -82,8 +80,7 @@ class ManualTest {
     @Test
     void theMenuOpensTheGroupOfThePage() {
         String html = page("holds").orElseThrow();
-        assertEquals(
-                List.of("Wallet"), all(Pattern.compile("<details open><summary>(\\w+)"), html));
+        assertEquals(List.of("Wallet"), all(Pattern.compile("<details open><summary>(\\w+)"), html));
         assertTrue(html.contains("<a href=\"/docs/holds\" aria-current=\"page\">"), html);
         assertTrue(html.contains("<a href=\"/docs/transfers\" rel=\"prev\">"), html);
     }
@@ -95,21 +92,21 @@ class ManualTest {
             String text = Files.readString(page);
             assertEquals(
                     Session.of(text).stream().map(Session.Step::command).toList(),
-                    all(COMMAND, Markdown.html(text)).stream().map(Section::unescaped).toList(),
+                    all(COMMAND, Markdown.html(text)).stream()
+                            .map(Section::unescaped)
+                            .toList(),
                     page.toString());
         }
     }
 
     @Test
     void theSearchIndexHasEachSectionAsPlainText() {
-        JsonArray sections =
-                new JsonObject(page("search.json").orElseThrow()).getJsonArray("sections");
-        JsonObject position =
-                sections.stream()
-                        .map(JsonObject.class::cast)
-                        .filter(one -> one.getString("address").equals("/docs/concepts#position"))
-                        .findFirst()
-                        .orElseThrow();
+        JsonArray sections = new JsonObject(page("search.json").orElseThrow()).getJsonArray("sections");
+        JsonObject position = sections.stream()
+                .map(JsonObject.class::cast)
+                .filter(one -> one.getString("address").equals("/docs/concepts#position"))
+                .findFirst()
+                .orElseThrow();
         assertEquals("Concepts", position.getString("page"));
         assertEquals("Position", position.getString("heading"));
         String text = position.getString("text");

@@ -31,10 +31,7 @@ class ReferencesTest {
         StringBuilder page = new StringBuilder(codes(common.stream()));
         for (Feature<?> feature : Features.all()) {
             page.append(heading(feature));
-            page.append(
-                    codes(
-                            ProblemPages.kinds(feature).stream()
-                                    .filter(one -> !common.contains(one))));
+            page.append(codes(ProblemPages.kinds(feature).stream().filter(one -> !common.contains(one))));
         }
         ManualPages.assertGenerated("errors", "## All systems\n\n", page.toString());
     }
@@ -43,9 +40,7 @@ class ReferencesTest {
     @Test
     void everyEventTypeIsListedAndExplained() throws IOException {
         Map<String, String> meanings = new TreeMap<>();
-        EVENT.matcher(ManualPages.read("events"))
-                .results()
-                .forEach(row -> meanings.put(row.group(1), row.group(2)));
+        EVENT.matcher(ManualPages.read("events")).results().forEach(row -> meanings.put(row.group(1), row.group(2)));
         StringBuilder page = new StringBuilder();
         for (Feature<?> feature : Features.all()) {
             if (!feature.webhookEvents().isEmpty()) {
@@ -67,37 +62,28 @@ class ReferencesTest {
     void everyMeterIsListed() throws IOException {
         StringBuilder page = new StringBuilder("This table is generated from the code.\n\n");
         page.append("| meter | type | labels | meaning |\n|---|---|---|---|\n");
-        DeclaredMeters.all()
-                .forEach(
-                        (name, meter) -> {
-                            String labels = String.join(", ", meter.labels());
-                            page.append(row(code(name), meter.type(), labels, meter.help()));
-                        });
+        DeclaredMeters.all().forEach((name, meter) -> {
+            String labels = String.join(", ", meter.labels());
+            page.append(row(code(name), meter.type(), labels, meter.help()));
+        });
         ManualPages.assertGenerated("meters", "## All meters\n\n", page.toString());
     }
 
     /** A table of codes, then those whose title only repeats the code. */
     private static String codes(Stream<ProblemKind> kinds) {
-        Map<Boolean, List<ProblemKind>> byInvalid =
-                kinds.distinct()
-                        .sorted(Comparator.comparing(ProblemKind::code))
-                        .collect(Collectors.partitioningBy(ReferencesTest::isInvalidRequest));
+        Map<Boolean, List<ProblemKind>> byInvalid = kinds.distinct()
+                .sorted(Comparator.comparing(ProblemKind::code))
+                .collect(Collectors.partitioningBy(ReferencesTest::isInvalidRequest));
         StringBuilder text = new StringBuilder();
         text.append("| code | status | meaning | outcome | retry |\n|---|---|---|---|---|\n");
         byInvalid.get(false).stream()
-                .collect(
-                        Collectors.groupingBy(ProblemKind::code, TreeMap::new, Collectors.toList()))
-                .forEach(
-                        (name, same) ->
-                                text.append(
-                                        row(
-                                                code(name),
-                                                either(
-                                                        same,
-                                                        kind -> Integer.toString(kind.status())),
-                                                either(same, ProblemKind::title),
-                                                either(same, ProblemKind::outcome),
-                                                either(same, ProblemKind::retry))));
+                .collect(Collectors.groupingBy(ProblemKind::code, TreeMap::new, Collectors.toList()))
+                .forEach((name, same) -> text.append(row(
+                        code(name),
+                        either(same, kind -> Integer.toString(kind.status())),
+                        either(same, ProblemKind::title),
+                        either(same, ProblemKind::outcome),
+                        either(same, ProblemKind::retry))));
         if (!byInvalid.get(true).isEmpty()) {
             text.append("\nAn invalid request gets status 400 and one of these codes: ");
             text.append(list(byInvalid.get(true).stream().map(ProblemKind::code)));
@@ -107,11 +93,7 @@ class ReferencesTest {
 
     /** The values that the kinds of one code have in a column. */
     private static String either(List<ProblemKind> kinds, Function<ProblemKind, Object> column) {
-        return kinds.stream()
-                .map(column)
-                .map(String::valueOf)
-                .distinct()
-                .collect(Collectors.joining(" or "));
+        return kinds.stream().map(column).map(String::valueOf).distinct().collect(Collectors.joining(" or "));
     }
 
     private static boolean isInvalidRequest(ProblemKind kind) {
@@ -124,10 +106,7 @@ class ReferencesTest {
     }
 
     private static String list(Stream<String> names) {
-        return names.distinct()
-                .sorted()
-                .map(ReferencesTest::code)
-                .collect(Collectors.joining(",\n", "", ".\n"));
+        return names.distinct().sorted().map(ReferencesTest::code).collect(Collectors.joining(",\n", "", ".\n"));
     }
 
     private static String row(String... cells) {

@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CertificateMetersTest {
-    private static final String PEM =
-            """
+    private static final String PEM = """
             -----BEGIN CERTIFICATE-----
             MIIBbTCCAROgAwIBAgIUPJd8mHDuq5WOEbLfuCGyF0hZe9QwCgYIKoZIzj0EAwIw
             DDEKMAgGA1UEAwwBbjAeFw0yNjEyMjIwNzEyNDlaFw00MDA4MzAwNzEyNDlaMAwx
@@ -28,8 +27,7 @@ class CertificateMetersTest {
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
     @Test
-    void aCertificateThatIsWrittenLaterIsShownWithItsEnd(@TempDir Path directory)
-            throws IOException {
+    void aCertificateThatIsWrittenLaterIsShownWithItsEnd(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("node.crt");
         CertificateMeters.register(registry, file.toString());
         assertEquals(0, end());
@@ -45,6 +43,8 @@ class CertificateMetersTest {
     }
 
     private double end() {
-        return registry.get("windlass_certificate_end_timestamp_seconds").gauge().value();
+        return registry.get("windlass_certificate_end_timestamp_seconds")
+                .gauge()
+                .value();
     }
 }

@@ -14,15 +14,12 @@ class LowSpaceTest {
     void aDiskThatFillsAndIsClearedIsToldTwice() {
         assertEquals(Optional.empty(), look(6));
         assertEquals(
-                Optional.of(
-                        "the disk of /data is nearly full: 4.0 of 100.0 GB are free. Writes are"
-                                + " refused when it is full"),
+                Optional.of("the disk of /data is nearly full: 4.0 of 100.0 GB are free. Writes are"
+                        + " refused when it is full"),
                 look(4));
         assertEquals(Optional.empty(), look(3));
         assertEquals(Optional.empty(), look(6));
-        assertEquals(
-                Optional.of("the disk of /data has space again: 8.0 of 100.0 GB are free"),
-                look(8));
+        assertEquals(Optional.of("the disk of /data has space again: 8.0 of 100.0 GB are free"), look(8));
         assertEquals(Optional.empty(), look(6));
     }
 

@@ -47,8 +47,7 @@ record Authority(Path directory) {
             trusted.setCertificateEntry(
                     NAME, CertificateFactory.getInstance("X.509").generateCertificate(pem));
         }
-        TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust.getTrustManagers(), null);
@@ -56,10 +55,9 @@ record Authority(Path directory) {
     }
 
     private void issue(String name, String options) {
-        String command =
-                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
-                        + " -subj /CN=%1$s -keyout %1$s.key -out %1$s.crt".formatted(name)
-                        + options;
+        String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30"
+                + " -subj /CN=%1$s -keyout %1$s.key -out %1$s.crt".formatted(name)
+                + options;
         Commands.run(directory, command.split(" ", -1));
     }
 }

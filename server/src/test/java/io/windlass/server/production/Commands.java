@@ -15,14 +15,12 @@ public final class Commands {
     /** Runs a program in {@code directory}; fails unless it succeeds, and returns its output. */
     public static String run(Path directory, String... command) {
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .directory(directory.toFile())
-                            .redirectErrorStream(true)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .directory(directory.toFile())
+                    .redirectErrorStream(true)
+                    .start();
             process.getOutputStream().close();
-            String output =
-                    new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertEquals(0, process.onExit().join().exitValue(), List.of(command) + ": " + output);
             return output.strip();
         } catch (IOException e) {

@@ -52,9 +52,7 @@ public enum MainFlow {
             for (int i = 0; i < HOPS; i++) {
                 read(http, "/v1/accounts/" + id + "-" + i).has("/posted", "0.00");
             }
-            read(http, "/v1/accounts/" + id + "-" + HOPS)
-                    .has("/posted", "9.00")
-                    .has("/held", "4.00");
+            read(http, "/v1/accounts/" + id + "-" + HOPS).has("/posted", "9.00").has("/held", "4.00");
         }
     },
     /** A buyer pays by card on the provider's page, and the seller is credited. */
@@ -62,10 +60,9 @@ public enum MainFlow {
         @Override
         public void run(Client http, String id) {
             ok(put(http, "/v1/sellers/" + id, "{'name':'Books','currency':'USD'}"));
-            String payment =
-                    "{'payment_id':'%1$s','buyer':'%1$s','return_url':'https://shop.example/',"
-                            + "'orders':[{'order_id':'%1$s','seller_id':'%1$s','amount':'30.00',"
-                            + "'currency':'USD'}]}";
+            String payment = "{'payment_id':'%1$s','buyer':'%1$s','return_url':'https://shop.example/',"
+                    + "'orders':[{'order_id':'%1$s','seller_id':'%1$s','amount':'30.00',"
+                    + "'currency':'USD'}]}";
             URI page = URI.create(ok(post(http, "/v1/payments", payment, id)).at("/checkout_url"));
             Client buyer = new Client(http.base(), http.http(), "");
             ok(buyer.send("POST", page.getPath(), FORM, "card_number=4242424242424242"));
@@ -86,11 +83,10 @@ public enum MainFlow {
             String rooms = "{'name':'Double','rooms':5,'guests':2,'rate':'20.00'}";
             ok(put(http, hotel + "/room-types/double", rooms));
             fund(http, id + "-guest", "100.00");
-            String draft =
-                    json(
-                            "{'hotel_id':'%s','room_type':'double','check_in':'%s',"
-                                    + "'check_out':'%s','guest':{'name':'Ann Lee'}}",
-                            id, ARRIVAL, ARRIVAL.plusDays(3));
+            String draft = json(
+                    "{'hotel_id':'%s','room_type':'double','check_in':'%s',"
+                            + "'check_out':'%s','guest':{'name':'Ann Lee'}}",
+                    id, ARRIVAL, ARRIVAL.plusDays(3));
             Got drafted = ok(http.post("/v1/reservations/draft", draft, "Idempotency-Key", id));
             String paying = "{'reservation_id':'%s','account_id':'%s-guest'}";
             ok(post(http, "/v1/reservations", paying, drafted.at("/reservation_id"), id));
@@ -114,26 +110,12 @@ public enum MainFlow {
             ok(put(http, hotel + "/room-types/a", "{'name':'A','rooms':5,'guests':2,'rate':'20'}"));
             ok(put(http, hotel + "/taxes", "{'taxes':[{'name':'VAT','percent':10}]}"));
             fund(http, id + "-bo", "100.00");
-            String draft =
-                    "{'hotel_id':'%s-inn','room_type':'a','check_in':'%s','check_out':'%s',"
-                            + "'guest':{'name':'Bo','email':'%1$s@a.org'},"
-                            + "'idempotency_key':'%1$s-inn'}";
-            String stay =
-                    ok(post(
-                                    http,
-                                    "/v1/reservations/draft",
-                                    draft,
-                                    id,
-                                    ARRIVAL,
-                                    ARRIVAL.plusDays(1)))
-                            .at("/reservation_id");
-            ok(
-                    post(
-                            http,
-                            "/v1/reservations",
-                            "{'reservation_id':'%s','account_id':'%s-bo'}",
-                            stay,
-                            id));
+            String draft = "{'hotel_id':'%s-inn','room_type':'a','check_in':'%s','check_out':'%s',"
+                    + "'guest':{'name':'Bo','email':'%1$s@a.org'},"
+                    + "'idempotency_key':'%1$s-inn'}";
+            String stay = ok(post(http, "/v1/reservations/draft", draft, id, ARRIVAL, ARRIVAL.plusDays(1)))
+                    .at("/reservation_id");
+            ok(post(http, "/v1/reservations", "{'reservation_id':'%s','account_id':'%s-bo'}", stay, id));
             String change = "{'change_id':'%s','check_out':'%s','account_id':'%1$s-bo'}";
             ok(post(http, "/v1/reservations/" + stay + "/change", change, id, ARRIVAL.plusDays(3)));
         }
@@ -146,8 +128,7 @@ public enum MainFlow {
                     .has("/reservations/1/total", "");
             read(http, "/v1/accounts/" + id + "-bo").has("/posted", "34.00");
             String hotel = "/v1/hotels/" + id + "-inn";
-            String tag =
-                    URLEncoder.encode(read(http, hotel).header("ETag"), StandardCharsets.UTF_8);
+            String tag = URLEncoder.encode(read(http, hotel).header("ETag"), StandardCharsets.UTF_8);
             String same = "{'name':'Old Inn','currency':'USD'}";
             ok(put(http, hotel + "?if_match=" + tag, same));
             put(http, hotel + "?if_match=other", same).expect(412);
@@ -181,9 +162,8 @@ public enum MainFlow {
         public void verify(Client http, String id) {
             String friends = "/v1/users/" + id + "-ann/friends";
             read(http, friends).has("/friendships/0/friend_id", id + "-ben");
-            String both =
-                    "{'locations':[{'user':'%1$s-ann','latitude':37.5,'longitude':127},"
-                            + "{'user':'%1$s-ben','latitude':37.51,'longitude':127}]}";
+            String both = "{'locations':[{'user':'%1$s-ann','latitude':37.5,'longitude':127},"
+                    + "{'user':'%1$s-ben','latitude':37.51,'longitude':127}]}";
             ok(post(http, "/v1/locations", both, id));
             ok(http.get(friends + "/nearby")).has("/friends/0/distance_m", "1112.3");
         }
@@ -225,21 +205,20 @@ public enum MainFlow {
     METRICS(2) {
         @Override
         public void run(Client http, String id) {
-            String rules =
-                    "{'name':'%1$s','interval':'2s','rules':["
-                            + "{'record':'disk_used','expr':'vector(95)','labels':{'host':'%1$s'}},"
-                            + "{'alert':'Full','expr':'disk_used{host=`%1$s`} > 90'}]}";
+            String rules = "{'name':'%1$s','interval':'2s','rules':["
+                    + "{'record':'disk_used','expr':'vector(95)','labels':{'host':'%1$s'}},"
+                    + "{'alert':'Full','expr':'disk_used{host=`%1$s`} > 90'}]}";
             ok(put(http, "/v1/alert-rules/" + id, rules, id));
         }
 
         @Override
         public void verify(Client http, String id) {
-            String query =
-                    URLEncoder.encode("disk_used{host='" + id + "'}", StandardCharsets.UTF_8);
+            String query = URLEncoder.encode("disk_used{host='" + id + "'}", StandardCharsets.UTF_8);
             ok(http.get("/api/v1/query?query=" + query)).has("/data/result/0/value/1", "95");
             List<JsonNode> labels = ok(http.get("/api/v2/alerts")).json().findValues("labels");
             assertTrue(
-                    labels.stream().anyMatch(alert -> alert.path("host").asText().equals(id)),
+                    labels.stream()
+                            .anyMatch(alert -> alert.path("host").asText().equals(id)),
                     labels::toString);
         }
     },

@@ -48,8 +48,9 @@ public final class ProductionCluster implements AutoCloseable {
     private final int peerPort = FreePort.next();
     private final int redisPort = FreePort.next();
     private final int kafkaPort = FreePort.next();
-    private final List<KeySecret> keys =
-            Stream.generate(() -> KeySecret.draw(new SecureRandom())).limit(TENANTS).toList();
+    private final List<KeySecret> keys = Stream.generate(() -> KeySecret.draw(new SecureRandom()))
+            .limit(TENANTS)
+            .toList();
     private final Authority authority;
     private final HttpClient http;
     private final List<Launch> launches = new ArrayList<>();
@@ -58,24 +59,22 @@ public final class ProductionCluster implements AutoCloseable {
     /** Prepares certificates, keys and settings in {@code directory}; starts nothing. */
     public ProductionCluster(Path directory) throws IOException, GeneralSecurityException {
         this.authority = Authority.create(directory.resolve("tls"));
-        this.http =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .sslContext(authority.trust())
-                        .build();
+        this.http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .sslContext(authority.trust())
+                .build();
         NODES.forEach(node -> launches.add(launch(node, directory.resolve("node-" + node))));
     }
 
     private Launch launch(int node, Path data) {
         Path own = authority.sign(host(node));
-        String peers =
-                NODES.stream()
-                        .map(one -> one + "=" + host(one) + ":" + peerPort)
-                        .collect(Collectors.joining(","));
-        String lines =
-                IntStream.range(0, TENANTS)
-                        .mapToObj(one -> keys.get(one).key("" + one, SCOPES).orElseThrow().line())
-                        .collect(Collectors.joining(","));
+        String peers = NODES.stream()
+                .map(one -> one + "=" + host(one) + ":" + peerPort)
+                .collect(Collectors.joining(","));
+        String lines = IntStream.range(0, TENANTS)
+                .mapToObj(
+                        one -> keys.get(one).key("" + one, SCOPES).orElseThrow().line())
+                .collect(Collectors.joining(","));
         return Launch.on(data)
                 .with("node.id=" + node)
                 .with("peers.nodes=" + peers)
@@ -124,11 +123,10 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** Fails if a node has ended, or has logged a bug or a stopped partition since its start. */
     public void assertSound() {
-        running.forEach(
-                (node, server) -> {
-                    assertTrue(server.isAlive(), () -> node + " has ended:\n" + server.stderr());
-                    assertFalse(BUG.matcher(server.stderr()).find(), server::stderr);
-                });
+        running.forEach((node, server) -> {
+            assertTrue(server.isAlive(), () -> node + " has ended:\n" + server.stderr());
+            assertFalse(BUG.matcher(server.stderr()).find(), server::stderr);
+        });
     }
 
     /** The IP address of a node. */

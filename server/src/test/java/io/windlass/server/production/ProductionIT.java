@@ -52,7 +52,9 @@ class ProductionIT {
     private static final int ONE = 1;
     private static final int OTHER = 2;
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static ProductionCluster cluster;
 
     @BeforeAll
@@ -79,8 +81,7 @@ class ProductionIT {
     @EnumSource
     void aMainFlowHasItsEffectOnceAndForItsTenantAlone(MainFlow flow) {
         String id = flow.name().toLowerCase(Locale.ROOT);
-        MainFlow.Refused anonymous =
-                assertThrows(MainFlow.Refused.class, () -> flow.run(cluster.anonymous(1), id));
+        MainFlow.Refused anonymous = assertThrows(MainFlow.Refused.class, () -> flow.run(cluster.anonymous(1), id));
         assertEquals(401, anonymous.status());
 
         flow.runToEnd(cluster.client(1, ONE), id);
@@ -113,10 +114,9 @@ class ProductionIT {
             String account = "/v1/accounts/saver" + i;
             curl(1 + i % 3, "PUT", account, Bodies.account("customer"));
             curl(2, "POST", "/v1/transfers", Bodies.transfer("mint", "saver" + i, "2.50", "t" + i));
-            String position =
-                    http.get(account + "?consistency=strong")
-                            .has("/posted", "2.50")
-                            .at("/last_position");
+            String position = http.get(account + "?consistency=strong")
+                    .has("/posted", "2.50")
+                    .at("/last_position");
             partitions.add(position.substring(0, position.indexOf(':')));
         }
         assertEquals(Set.of("1", "2", "3", "4"), partitions);
@@ -126,15 +126,15 @@ class ProductionIT {
 
     @Test
     void theDemoFillsAllSystemsOfANodeThatItTrustsByItsAuthority() {
-        Map<String, String> variables =
-                Map.of(
-                        "WINDLASS_TARGET",
-                        cluster.address(2).toString(),
-                        "WINDLASS_KEY",
-                        cluster.key(ProductionCluster.OPERATOR));
+        Map<String, String> variables = Map.of(
+                "WINDLASS_TARGET",
+                cluster.address(2).toString(),
+                "WINDLASS_KEY",
+                cluster.key(ProductionCluster.OPERATOR));
         String authority = "--cacert=" + cluster.authority();
         VerbRun.with(variables, "demo").refused(1, "--cacert");
-        String loaded = VerbRun.with(variables, "demo", authority, "--live=1").done().output();
+        String loaded =
+                VerbRun.with(variables, "demo", authority, "--live=1").done().output();
         assertEquals(8, loaded.lines().filter(line -> line.contains(" loaded ")).count(), loaded);
         VerbRun.with(variables, "demo", authority, "--remove").done();
         Client owner = cluster.client(1, ProductionCluster.OPERATOR);
@@ -173,7 +173,8 @@ class ProductionIT {
         StringSerializer writer = new StringSerializer();
         try (var producer = new KafkaProducer<>(kafka(2, ONE), writer, writer)) {
             for (int i = 0; i < 20; i++) {
-                producer.send(new ProducerRecord<>("orders", "key" + i, "order " + i)).get();
+                producer.send(new ProducerRecord<>("orders", "key" + i, "order " + i))
+                        .get();
                 sent.add("order " + i);
             }
         }
@@ -183,17 +184,19 @@ class ProductionIT {
         try (var consumer = new KafkaConsumer<>(settings, reader, reader)) {
             consumer.subscribe(List.of("orders"));
             List<String> read = new ArrayList<>();
-            Await.until(
-                    () -> {
-                        consumer.poll(Duration.ofMillis(100)).forEach(one -> read.add(one.value()));
-                        return read.size() >= sent.size();
-                    });
+            Await.until(() -> {
+                consumer.poll(Duration.ofMillis(100)).forEach(one -> read.add(one.value()));
+                return read.size() >= sent.size();
+            });
             assertEquals(List.copyOf(sent), read.stream().sorted().toList());
             consumer.commitSync();
         }
-        JsonNode group =
-                cluster.client(1, ONE).get("/v1/groups/shipping?consistency=strong").json();
-        assertEquals(20, group.findValues("committed").stream().mapToInt(JsonNode::asInt).sum());
+        JsonNode group = cluster.client(1, ONE)
+                .get("/v1/groups/shipping?consistency=strong")
+                .json();
+        assertEquals(
+                20,
+                group.findValues("committed").stream().mapToInt(JsonNode::asInt).sum());
         cluster.client(1, OTHER).get("/v1/topics/orders").expect(404);
     }
 
@@ -210,8 +213,7 @@ class ProductionIT {
     @Test
     void aStormOfAlertsGoesThroughATenantsAlertmanagerFileWhileTheApiAnswers() {
         String file = "/v1/alertmanager-config";
-        String yaml =
-                """
+        String yaml = """
                 route: {receiver: quiet, group_by: [rack], group_wait: 0s}
                 receivers: [{name: quiet}]
                 """;
@@ -220,9 +222,7 @@ class ProductionIT {
         for (int rack = 0; rack < 20; rack++) {
             String alert = "{\"labels\":{\"rack\":\"r" + rack + "\",\"host\":\"h%d\"}}";
             String alerts =
-                    IntStream.range(0, 100)
-                            .mapToObj(alert::formatted)
-                            .collect(Collectors.joining(",", "[", "]"));
+                    IntStream.range(0, 100).mapToObj(alert::formatted).collect(Collectors.joining(",", "[", "]"));
             cluster.client(1 + rack % 3, OTHER).post("/api/v2/alerts", alerts).expect(200);
             cluster.client(3 - rack % 3, OTHER).get("/api/v2/silences").expect(200);
         }
@@ -230,8 +230,11 @@ class ProductionIT {
             Client http = cluster.client(node, OTHER);
             // The tenant's main flow has an alert too.
             String racks = "?filter=rack%3D~%22r.%2B%22";
-            assertEquals(2_000, http.get("/api/v2/alerts" + racks).expect(200).json().size());
-            assertEquals(20, http.get("/api/v2/alerts/groups" + racks).expect(200).json().size());
+            assertEquals(
+                    2_000, http.get("/api/v2/alerts" + racks).expect(200).json().size());
+            assertEquals(
+                    20,
+                    http.get("/api/v2/alerts/groups" + racks).expect(200).json().size());
         }
         cluster.client(3, OTHER).delete(file).expect(200);
     }
@@ -246,8 +249,7 @@ class ProductionIT {
                         .split(" ", -1));
 
         String size = "/api/v1/query?query=size";
-        Await.untilAsserted(
-                () -> cluster.client(3, ONE).get(size).has("/data/result/0/metric/job", "a+b c"));
+        Await.untilAsserted(() -> cluster.client(3, ONE).get(size).has("/data/result/0/metric/job", "a+b c"));
         cluster.client(3, OTHER).get(size).has("/data/result/0/value/1", "");
         cluster.client(1, OTHER).get("/v1/pushes").has("/pushes/0/path", "");
         cluster.client(1, OTHER).delete(group).expect(202);
@@ -257,15 +259,14 @@ class ProductionIT {
     @Test
     void aKeyOnTheLogAndItsTokenHoldOnEveryNodeUntilItIsDeleted() {
         Client operator = cluster.client(1, ProductionCluster.OPERATOR);
-        Got made =
-                operator.post(
-                                "/v1/keys",
-                                "{\"name\":\"game\",\"tenant\":1,\"grants\":[\"wallet:read\"]}")
-                        .expect(201);
+        Got made = operator.post("/v1/keys", "{\"name\":\"game\",\"tenant\":1,\"grants\":[\"wallet:read\"]}")
+                .expect(201);
         String key = made.at("/key");
         Await.until(() -> cluster.client(2, key).get("/v1/currencies").status() == 200);
-        String token =
-                cluster.client(2, key).post("/v1/tokens?path=/v1", "").expect(201).at("/token");
+        String token = cluster.client(2, key)
+                .post("/v1/tokens?path=/v1", "")
+                .expect(201)
+                .at("/token");
 
         for (int node : NODES) {
             Await.until(() -> cluster.client(node, token).get("/v1/currencies").status() == 200);
@@ -277,10 +278,9 @@ class ProductionIT {
             Await.until(() -> cluster.client(node, key).get("/v1/currencies").status() == 401);
             cluster.client(node, token).get("/v1/currencies").expect(401);
         }
-        assertTrue(
-                operator.get("/v1/audit/actions?consistency=strong")
-                        .body()
-                        .contains("DELETE /v1/keys/" + made.at("/key_id")));
+        assertTrue(operator.get("/v1/audit/actions?consistency=strong")
+                .body()
+                .contains("DELETE /v1/keys/" + made.at("/key_id")));
     }
 
     /** The cluster stands for a Kafka with TLS and SASL, and for a store of samples. */
@@ -293,38 +293,30 @@ class ProductionIT {
             login.store(file, "");
         }
         int port = FreePort.next();
-        String redis =
-                ("redis-server --port 0 --tls-port %d --bind %s --tls-auth-clients no"
-                                + " --tls-cert-file tls/%2$s.crt --tls-key-file tls/%2$s.key")
-                        .formatted(port, host(1));
-        Process server =
-                new ProcessBuilder(redis.split(" ", -1))
-                        .directory(directory.toFile())
-                        .redirectOutput(directory.resolve("redis.log").toFile())
-                        .start();
-        Launch launch =
-                Launch.on(directory.resolve("caller"))
-                        .with("outbound.authority=" + cluster.authority())
-                        .with("redis.server=rediss://" + host(1) + ":" + port)
-                        .with("kafka.servers=" + host(1) + ":" + cluster.kafkaPort())
-                        .with("kafka.topic=scores")
-                        .with("kafka.properties=" + directory.resolve("kafka.properties"))
-                        .with("metrics.forward.url=" + cluster.address(2) + "/api/v1/write")
-                        .with("metrics.forward.token=" + cluster.key(OTHER));
+        String redis = ("redis-server --port 0 --tls-port %d --bind %s --tls-auth-clients no"
+                        + " --tls-cert-file tls/%2$s.crt --tls-key-file tls/%2$s.key")
+                .formatted(port, host(1));
+        Process server = new ProcessBuilder(redis.split(" ", -1))
+                .directory(directory.toFile())
+                .redirectOutput(directory.resolve("redis.log").toFile())
+                .start();
+        Launch launch = Launch.on(directory.resolve("caller"))
+                .with("outbound.authority=" + cluster.authority())
+                .with("redis.server=rediss://" + host(1) + ":" + port)
+                .with("kafka.servers=" + host(1) + ":" + cluster.kafkaPort())
+                .with("kafka.topic=scores")
+                .with("kafka.properties=" + directory.resolve("kafka.properties"))
+                .with("metrics.forward.url=" + cluster.address(2) + "/api/v1/write")
+                .with("metrics.forward.token=" + cluster.key(OTHER));
         try (RunningServer caller = launch.startReady()) {
             MainFlow.LEADERBOARD.runToEnd(caller.client(), "far");
 
             Client far = cluster.client(3, OTHER);
-            Await.until(
-                    () ->
-                            far.get("/v1/topics/scores/partitions/0/messages?offset=0")
-                                    .body()
-                                    .contains("far"));
-            String keys =
-                    "redis-cli --tls --cacert tls/authority.crt -h %s -p %d KEYS *"
-                            .formatted(host(1), port);
-            Await.until(
-                    () -> Commands.run(directory, keys.split(" ", -1)).contains("leaderboard:far"));
+            Await.until(() -> far.get("/v1/topics/scores/partitions/0/messages?offset=0")
+                    .body()
+                    .contains("far"));
+            String keys = "redis-cli --tls --cacert tls/authority.crt -h %s -p %d KEYS *".formatted(host(1), port);
+            Await.until(() -> Commands.run(directory, keys.split(" ", -1)).contains("leaderboard:far"));
             Await.until(() -> far.get("/api/v1/label/job/values").body().contains("windlass"));
         } finally {
             server.destroyForcibly().onExit().join();
@@ -349,29 +341,26 @@ class ProductionIT {
     }
 
     private static String redis(int node, int tenant, String command) {
-        String line =
-                "redis-cli --tls --cacert tls/authority.crt -h %s -p %d --no-auth-warning -a %s %s"
-                        .formatted(host(node), cluster.redisPort(), cluster.key(tenant), command);
+        String line = "redis-cli --tls --cacert tls/authority.crt -h %s -p %d --no-auth-warning -a %s %s"
+                .formatted(host(node), cluster.redisPort(), cluster.key(tenant), command);
         return Commands.run(directory, line.split(" ", -1));
     }
 
     private static Map<String, Object> kafka(int node, int tenant) {
-        String login =
-                "org.apache.kafka.common.security.plain.PlainLoginModule required"
-                        + " username=\"any\" password=\"%s\";".formatted(cluster.key(tenant));
-        return new HashMap<>(
-                Map.of(
-                        "bootstrap.servers",
-                        host(node) + ":" + cluster.kafkaPort(),
-                        "security.protocol",
-                        "SASL_SSL",
-                        "sasl.mechanism",
-                        "PLAIN",
-                        "sasl.jaas.config",
-                        login,
-                        "ssl.truststore.type",
-                        "PEM",
-                        "ssl.truststore.location",
-                        cluster.authority().toString()));
+        String login = "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                + " username=\"any\" password=\"%s\";".formatted(cluster.key(tenant));
+        return new HashMap<>(Map.of(
+                "bootstrap.servers",
+                host(node) + ":" + cluster.kafkaPort(),
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                login,
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                cluster.authority().toString()));
     }
 }

@@ -15,8 +15,7 @@ final class ScrapeFlow {
     private ScrapeFlow() {}
 
     static void run(ProductionCluster cluster, int tenant) {
-        String file =
-                """
+        String file = """
                 scrape_configs:
                   - job_name: tls
                     scheme: https
@@ -39,11 +38,10 @@ final class ScrapeFlow {
             Client asked = cluster.client(each, ProductionCluster.OPERATOR);
             Await.untilAsserted(() -> asked.get(TARGETS).has("/data/activeTargets/0/health", "up"));
         }
-        Await.untilAsserted(
-                () -> {
-                    String error = other.get(TARGETS).at("/data/activeTargets/0/lastError");
-                    assertTrue(error.contains("not a public IP address"), error);
-                });
+        Await.untilAsserted(() -> {
+            String error = other.get(TARGETS).at("/data/activeTargets/0/lastError");
+            assertTrue(error.contains("not a public IP address"), error);
+        });
         owner.delete(CONFIG).expect(204);
         other.delete(CONFIG).expect(204);
     }

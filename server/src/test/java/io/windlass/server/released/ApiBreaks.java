@@ -20,8 +20,7 @@ import java.util.zip.GZIPInputStream;
  * older one. Requests may become more permissive and answers may gain members; texts are free.
  */
 final class ApiBreaks {
-    private static final List<String> UPPER_BOUNDS =
-            List.of("maximum", "maxLength", "maxItems", "maxProperties");
+    private static final List<String> UPPER_BOUNDS = List.of("maximum", "maxLength", "maxItems", "maxProperties");
     private static final List<String> LOWER_BOUNDS = List.of("minimum", "minLength", "minItems");
 
     private final JsonNode released;
@@ -44,9 +43,7 @@ final class ApiBreaks {
     /** The document that the newest release served. */
     static JsonNode releasedDocument() throws IOException {
         try (InputStream text =
-                new GZIPInputStream(
-                        ApiBreaks.class.getResourceAsStream(
-                                "/released/format-2-openapi.json.gz"))) {
+                new GZIPInputStream(ApiBreaks.class.getResourceAsStream("/released/format-2-openapi.json.gz"))) {
             return new ObjectMapper().readTree(text);
         }
     }
@@ -96,8 +93,7 @@ final class ApiBreaks {
                 place,
                 before,
                 after,
-                (inner, was, is) ->
-                        schema(inner, was.path("schema"), is.path("schema"), Direction.REQUEST));
+                (inner, was, is) -> schema(inner, was.path("schema"), is.path("schema"), Direction.REQUEST));
         for (Map.Entry<String, JsonNode> one : after.properties()) {
             notRequiredAnew(place + " " + one.getKey(), before.path(one.getKey()), one.getValue());
         }
@@ -147,7 +143,8 @@ final class ApiBreaks {
             }
         }
         for (int i = 0; i < old.path("oneOf").size(); i++) {
-            inner.compare(place + " oneOf", old.get("oneOf").get(i), now.path("oneOf").path(i));
+            inner.compare(
+                    place + " oneOf", old.get("oneOf").get(i), now.path("oneOf").path(i));
         }
     }
 
@@ -161,9 +158,7 @@ final class ApiBreaks {
         if (now.has("pattern")) {
             // An alternative at the end matches more and nothing less.
             String alternatives = now.get("pattern").asText() + "|";
-            check(
-                    alternatives.startsWith(old.path("pattern").asText() + "|"),
-                    place + " has another pattern");
+            check(alternatives.startsWith(old.path("pattern").asText() + "|"), place + " has another pattern");
         }
         UPPER_BOUNDS.forEach(bound -> notNarrower(place, bound, old, now, 1));
         LOWER_BOUNDS.forEach(bound -> notNarrower(place, bound, old, now, -1));
@@ -196,15 +191,11 @@ final class ApiBreaks {
     }
 
     private void notRequiredAnew(String place, JsonNode old, JsonNode now) {
-        check(
-                old.path("required").asBoolean() || !now.path("required").asBoolean(),
-                place + " is required");
+        check(old.path("required").asBoolean() || !now.path("required").asBoolean(), place + " is required");
     }
 
     private void same(String place, String member, JsonNode old, JsonNode now) {
-        check(
-                !old.has(member) || old.get(member).equals(now.get(member)),
-                place + " has another " + member);
+        check(!old.has(member) || old.get(member).equals(now.get(member)), place + " has another " + member);
     }
 
     private void kept(String place, JsonNode old, JsonNode now) {

@@ -25,8 +25,7 @@ final class FlowTraffic {
     private static final int RUNS_AHEAD = 6;
 
     private static final Executor AFTER_A_PAUSE =
-            CompletableFuture.delayedExecutor(
-                    1, TimeUnit.SECONDS, task -> new Thread(task, "traffic").start());
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, task -> new Thread(task, "traffic").start());
 
     private final MainFlow flow;
     private final Supplier<List<Client>> nodes;
@@ -82,11 +81,10 @@ final class FlowTraffic {
     }
 
     private void await(BooleanSupplier hasProgressed) {
-        Await.untilAsserted(
-                () -> {
-                    ended.getNow(null);
-                    assertTrue(hasProgressed.getAsBoolean(), () -> flow + " is stuck: " + last);
-                });
+        Await.untilAsserted(() -> {
+            ended.getNow(null);
+            assertTrue(hasProgressed.getAsBoolean(), () -> flow + " is stuck: " + last);
+        });
     }
 
     private void attempt() {

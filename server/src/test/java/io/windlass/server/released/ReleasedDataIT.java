@@ -37,7 +37,8 @@ class ReleasedDataIT {
     /** Shortly after format 2 was written. The node lives then, or its samples would expire. */
     private static final String WRITTEN = "@2026-12-26 07:00:00";
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void theFirstFormatReadsAsItDid() throws IOException {
@@ -47,15 +48,14 @@ class ReleasedDataIT {
     @Test
     void theSecondFormatReadsAsItDid() throws IOException {
         String library = Commands.run(data, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD");
-        Launch then =
-                Launch.on(data)
-                        .under(
-                                "env",
-                                "TZ=UTC",
-                                "LD_PRELOAD=" + library,
-                                "FAKETIME=" + WRITTEN,
-                                "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                                "FAKETIME_FORCE_MONOTONIC_FIX=0");
+        Launch then = Launch.on(data)
+                .under(
+                        "env",
+                        "TZ=UTC",
+                        "LD_PRELOAD=" + library,
+                        "FAKETIME=" + WRITTEN,
+                        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                        "FAKETIME_FORCE_MONOTONIC_FIX=0");
         compare("/released/format-2", then, ReleasedDataIT::lasting);
     }
 
@@ -71,8 +71,7 @@ class ReleasedDataIT {
         return answer;
     }
 
-    private void compare(String format, Launch launch, BiFunction<String, JsonNode, JsonNode> kept)
-            throws IOException {
+    private void compare(String format, Launch launch, BiFunction<String, JsonNode, JsonNode> kept) throws IOException {
         unpack(format + ".zip");
         JsonNode answers;
         try (InputStream text = getClass().getResourceAsStream(format + "-answers.json")) {
@@ -118,13 +117,13 @@ class ReleasedDataIT {
     private static JsonNode known(JsonNode expected, JsonNode actual) {
         if (expected.isObject() && actual.isObject()) {
             ObjectNode known = ((ObjectNode) actual).deepCopy();
-            known.retain(expected.properties().stream().map(member -> member.getKey()).toList());
-            expected.properties()
-                    .forEach(
-                            member -> {
-                                JsonNode value = actual.path(member.getKey());
-                                known.set(member.getKey(), known(member.getValue(), value));
-                            });
+            known.retain(expected.properties().stream()
+                    .map(member -> member.getKey())
+                    .toList());
+            expected.properties().forEach(member -> {
+                JsonNode value = actual.path(member.getKey());
+                known.set(member.getKey(), known(member.getValue(), value));
+            });
             return known;
         }
         if (expected.isArray() && actual.isArray() && expected.size() == actual.size()) {

@@ -29,11 +29,9 @@ class ReleasedNamesTest {
     private static final int RELEASED_FORMAT = 2;
     private static final Path GOLDEN = Path.of("src/test/resources/released/format-2-names.txt");
     private static final String FORMAT = " format ";
-    private static final List<Feature<?>> FEATURES =
-            Stream.concat(
-                            Features.all().stream(),
-                            Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
-                    .toList();
+    private static final List<Feature<?>> FEATURES = Stream.concat(
+                    Features.all().stream(), Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
+            .toList();
 
     private static List<String> released;
 
@@ -44,10 +42,13 @@ class ReleasedNamesTest {
 
     @Test
     void everyReleasedNumberAndNameStays() {
-        List<String> current = lines().stream().map(ReleasedNamesTest::withoutFormat).toList();
+        List<String> current =
+                lines().stream().map(ReleasedNamesTest::withoutFormat).toList();
         assertEquals(
                 List.of(),
-                released.stream().filter(line -> !current.contains(withoutFormat(line))).toList(),
+                released.stream()
+                        .filter(line -> !current.contains(withoutFormat(line)))
+                        .toList(),
                 "these are released: keep them, and add what you need beside them");
     }
 
@@ -87,8 +88,8 @@ class ReleasedNamesTest {
      */
     @Test
     void anEmptyTableIsNeitherInSnapshotsNorInTheDigest() {
-        Tables tables =
-                new Tables(FEATURES.stream().flatMap(one -> one.tables().stream()).toList());
+        Tables tables = new Tables(
+                FEATURES.stream().flatMap(one -> one.tables().stream()).toList());
         Tables none = new Tables(List.of());
         assertEquals(none.digest(), tables.digest());
         assertEquals(
@@ -97,17 +98,10 @@ class ReleasedNamesTest {
     }
 
     private static void assertFormats(
-            Feature<?> feature,
-            String kind,
-            List<? extends MessageType<?>> types,
-            Map<String, Integer> released) {
+            Feature<?> feature, String kind, List<? extends MessageType<?>> types, Map<String, Integer> released) {
         for (MessageType<?> type : types) {
-            boolean isWritten =
-                    types.stream()
-                            .noneMatch(
-                                    other ->
-                                            other.number() == type.number()
-                                                    && other.version() > type.version());
+            boolean isWritten = types.stream()
+                    .noneMatch(other -> other.number() == type.number() && other.version() > type.version());
             String message = withoutFormat(line(feature, kind, type));
             int expected = released.getOrDefault(message, FormatFeature.NEWEST);
             assertTrue(
@@ -131,48 +125,28 @@ class ReleasedNamesTest {
                         messages(feature, "event", feature.events()),
                         tables(feature),
                         feature.rejections().stream()
-                                .map(
-                                        one ->
-                                                "%s rejection %d %s %d"
-                                                        .formatted(
-                                                                name,
-                                                                one.number(),
-                                                                one.code(),
-                                                                one.status())),
+                                .map(one -> "%s rejection %d %s %d"
+                                        .formatted(name, one.number(), one.code(), one.status())),
                         feature.endpoints().stream()
-                                .map(
-                                        one ->
-                                                "%s endpoint %d %s %s"
-                                                        .formatted(
-                                                                name,
-                                                                one.number(),
-                                                                one.method(),
-                                                                one.path())))
+                                .map(one ->
+                                        "%s endpoint %d %s %s".formatted(name, one.number(), one.method(), one.path())))
                 .flatMap(lines -> lines);
     }
 
-    private static Stream<String> messages(
-            Feature<?> feature, String kind, List<? extends MessageType<?>> types) {
+    private static Stream<String> messages(Feature<?> feature, String kind, List<? extends MessageType<?>> types) {
         return types.stream().map(type -> line(feature, kind, type)).sorted();
     }
 
     private static String line(Feature<?> feature, String kind, MessageType<?> type) {
-        return "%s %s 0x%04X v%d %s"
-                        .formatted(feature.name(), kind, type.number(), type.version(), type.name())
+        return "%s %s 0x%04X v%d %s".formatted(feature.name(), kind, type.number(), type.version(), type.name())
                 + FORMAT
                 + type.format();
     }
 
     private static Stream<String> tables(Feature<?> feature) {
         return feature.tables().stream()
-                .map(
-                        table ->
-                                "%s table %s key %d words %d"
-                                        .formatted(
-                                                feature.name(),
-                                                table.name(),
-                                                table.keyWords(),
-                                                table.words()));
+                .map(table -> "%s table %s key %d words %d"
+                        .formatted(feature.name(), table.name(), table.keyWords(), table.words()));
     }
 
     private static String withoutFormat(String line) {

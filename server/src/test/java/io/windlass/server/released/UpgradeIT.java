@@ -37,7 +37,9 @@ class UpgradeIT {
     private final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
     private final List<FlowTraffic> traffic = new ArrayList<>();
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private ProductionCluster cluster;
     private Release release;
 
@@ -57,8 +59,7 @@ class UpgradeIT {
         release = from;
         cluster = new ProductionCluster(directory);
         Path checkout = from.checkout();
-        UnaryOperator<Launch> newer =
-                launch -> launch.with("groups.money.partitions=" + partitions);
+        UnaryOperator<Launch> newer = launch -> launch.with("groups.money.partitions=" + partitions);
         UnaryOperator<Launch> older = launch -> newer.apply(launch).from(checkout);
         cluster.start(older);
         for (MainFlow flow : MainFlow.values()) {
@@ -73,10 +74,7 @@ class UpgradeIT {
         upgrade(1, newer);
         upgrade(2, newer);
         Client operator = cluster.client(1, OPERATOR);
-        Got held =
-                operator.post("/v1/cluster/format", "")
-                        .expect(200)
-                        .has("/format", "" + from.format());
+        Got held = operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + from.format());
         assertEquals(1, held.json().path("held_back_by").size(), held::body);
         isMixed = false;
         cluster.restart(3, newer);
@@ -133,14 +131,14 @@ class UpgradeIT {
         }
         cluster.client(1, TENANT).get("/v1/audit/trial-balance").has("/balanced", "true");
         for (JsonNode partition : partitions(1)) {
-            String digest = "/v1/audit/digest?partition=" + partition.path("partition").asText();
+            String digest =
+                    "/v1/audit/digest?partition=" + partition.path("partition").asText();
             Await.until(
-                    () ->
-                            NODES.stream()
-                                    .map(node -> cluster.client(node, OPERATOR).get(digest))
-                                    .map(got -> got.expect(200).body())
-                                    .distinct()
-                                    .toList(),
+                    () -> NODES.stream()
+                            .map(node -> cluster.client(node, OPERATOR).get(digest))
+                            .map(got -> got.expect(200).body())
+                            .distinct()
+                            .toList(),
                     digests -> digests.size() == 1);
         }
         cluster.assertSound();

@@ -25,9 +25,7 @@ class LeaderNewsTest {
             assertEquals(NOTHING, news.look(false));
         }
         assertEquals(
-                Optional.of(
-                        "partition 3 has no leader: its writes wait until a quorum of"
-                                + " nodes is connected"),
+                Optional.of("partition 3 has no leader: its writes wait until a quorum of" + " nodes is connected"),
                 news.look(false));
         assertEquals(NOTHING, news.look(false));
         assertEquals(Optional.of("partition 3 is led by node b"), news.leads("b"));

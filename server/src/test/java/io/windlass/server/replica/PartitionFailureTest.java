@@ -17,34 +17,26 @@ class PartitionFailureTest {
         IOException cause = new IOException("Input/output error");
         assertTrue(PartitionFailure.of(cause).isOfDisk());
         assertTrue(PartitionFailure.of(new UncheckedIOException(cause)).isOfDisk());
-        assertTrue(
-                PartitionFailure.of(cause)
-                        .words()
-                        .startsWith("its disk failed, Input/output error"));
+        assertTrue(PartitionFailure.of(cause).words().startsWith("its disk failed, Input/output error"));
     }
 
     @Test
     void aDamagedLogIsOfTheDiskAndIsNamed() {
-        PartitionFailure failure =
-                PartitionFailure.of(new DamagedLogException("partitions/1/1.log", 64, "torn"));
+        PartitionFailure failure = PartitionFailure.of(new DamagedLogException("partitions/1/1.log", 64, "torn"));
         assertTrue(failure.isOfDisk());
         assertTrue(failure.words().contains("partitions/1/1.log"), failure.words());
     }
 
     @Test
     void aBugIsNotOfTheDisk() {
-        PartitionFailure failure =
-                PartitionFailure.of(new IllegalStateException("a frame leaves a gap"));
+        PartitionFailure failure = PartitionFailure.of(new IllegalStateException("a frame leaves a gap"));
         assertFalse(failure.isOfDisk());
-        assertEquals(
-                "this is a bug, java.lang.IllegalStateException: a frame leaves a gap",
-                failure.words());
+        assertEquals("this is a bug, java.lang.IllegalStateException: a frame leaves a gap", failure.words());
     }
 
     @Test
     void tooManyOpenFilesPass() {
-        PartitionFailure failure =
-                PartitionFailure.of(new FileSystemException("2.log", null, "Too many open files"));
+        PartitionFailure failure = PartitionFailure.of(new FileSystemException("2.log", null, "Too many open files"));
         assertFalse(failure.isOfDisk());
         assertTrue(failure.words().contains("LimitNOFILE"), failure.words());
     }

@@ -21,11 +21,10 @@ class PreferredLeaderTest {
 
     @Test
     void nodesTakeTurnsInTheOrderOfTheirNames() {
-        List<Integer> given =
-                IntStream.rangeClosed(1, 6)
-                        .filter(number -> looks(of(number)) > 0)
-                        .boxed()
-                        .toList();
+        List<Integer> given = IntStream.rangeClosed(1, 6)
+                .filter(number -> looks(of(number)) > 0)
+                .boxed()
+                .toList();
         assertEquals(List.of(1, 3, 4, 6), given);
     }
 

@@ -25,11 +25,10 @@ class AwaitedNewsTest {
     void newsBringTheAnswer() {
         office.send(new Letter(10, Bug.NONE));
         int[] asked = {0};
-        Question<String> question =
-                (state, now) -> {
-                    asked[0]++;
-                    return asked[0] == 3 ? new Finding.Found<>(NEWS) : awaited(true);
-                };
+        Question<String> question = (state, now) -> {
+            asked[0]++;
+            return asked[0] == 3 ? new Finding.Found<>(NEWS) : awaited(true);
+        };
         assertEquals(NEWS, office.ask(question));
         assertEquals(List.of(), waiting);
     }

@@ -28,10 +28,8 @@ import org.junit.jupiter.api.Test;
 /** A partition that starts from a backup has the state that it had when the backup was cut. */
 class BackupRestartTest {
     private static final Limits.State OFTEN = new Limits.State(1L << 40, 50, 1L << 40);
-    private static final Limits.State AGEING =
-            new Limits.State(1L << 40, 50, 1L << 40, new Limits.Ids(50, 20));
-    private static final LogSettings LOG =
-            new LogSettings("partitions/1", 1, Machine.SEGMENT_BYTES, 1 << 17, 1 << 18);
+    private static final Limits.State AGEING = new Limits.State(1L << 40, 50, 1L << 40, new Limits.Ids(50, 20));
+    private static final LogSettings LOG = new LogSettings("partitions/1", 1, Machine.SEGMENT_BYTES, 1 << 17, 1 << 18);
 
     private final SimulatedDisk disk = new SimulatedDisk(new Random(1)::nextLong);
     private final MemoryTarget target = new MemoryTarget();
@@ -47,7 +45,8 @@ class BackupRestartTest {
         Machine restored = new Machine(target.disk(), OFTEN).boot();
         assertFalse(restored.hasFailed(), "" + restored.notes());
         assertEquals(machine.partition().digest(), restored.partition().digest());
-        assertEquals(before.position(), restored.transfer("t-0", "bank", "alice").position());
+        assertEquals(
+                before.position(), restored.transfer("t-0", "bank", "alice").position());
         Reply next = restored.transfer("t-new", "bank", "alice");
         assertEquals("1:" + (copied.sequence() + 1), next.position());
     }
@@ -108,14 +107,17 @@ class BackupRestartTest {
         Machine restored = new Machine(target.disk(), AGEING).boot();
         assertTrue(restored.note("restored").isPresent(), "" + restored.notes());
         assertEquals(machine.partition().digest(), restored.partition().digest());
-        assertEquals(before.position(), restored.transfer("t-0", "bank", "alice").position());
+        assertEquals(
+                before.position(), restored.transfer("t-0", "bank", "alice").position());
     }
 
     @Test
     void aDamagedFileOfOldIdsIsNotCopied() throws IOException {
         Machine machine = agedMachine();
-        String first =
-                disk.paths().stream().filter(path -> path.endsWith(".sealed")).findFirst().get();
+        String first = disk.paths().stream()
+                .filter(path -> path.endsWith(".sealed"))
+                .findFirst()
+                .get();
         disk.flip(first, disk.content(first).bytes().length - 4_000, 1);
         assertEquals(Optional.empty(), copy(disk).snapshot());
         assertFalse(target.paths().stream().anyMatch(path -> path.endsWith(".sealed")));
@@ -147,14 +149,14 @@ class BackupRestartTest {
         ReadableDisk busy = new BusyDisk(path -> path.endsWith(".log"), () -> work(machine, 20));
         assertEquals(sequence, copy(busy).sequence());
         assertTrue(machine.partition().committed().sequence() > sequence, "nothing happened");
-        assertEquals(digest, new Machine(target.disk(), OFTEN).boot().partition().digest());
+        assertEquals(
+                digest, new Machine(target.disk(), OFTEN).boot().partition().digest());
     }
 
     @Test
     void aSnapshotThatVanishesIsLeftForANewerOne() throws IOException {
         Machine machine = worked(130);
-        ReadableDisk busy =
-                new BusyDisk(path -> path.endsWith("-000002.part"), () -> work(machine, 200));
+        ReadableDisk busy = new BusyDisk(path -> path.endsWith("-000002.part"), () -> work(machine, 200));
         CopiedPartition copied = copy(busy);
         assertTrue(copied.snapshot().orElseThrow() > 200, "" + copied);
         assertOneSnapshot(copied);

@@ -13,8 +13,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Serves the requests of a feature that has one partition. */
-record Dispatch<S>(
-        Feature<S> feature, Partition partition, BiConsumer<Command<S>, Consumer<Reply>> inbox) {
+record Dispatch<S>(Feature<S> feature, Partition partition, BiConsumer<Command<S>, Consumer<Reply>> inbox) {
 
     void serve(Verb<S> verb, Request request, Consumer<Reply> onReply) {
         if (verb instanceof Verb.Submit<S> submit) {
@@ -37,9 +36,7 @@ record Dispatch<S>(
 
     private void run(Plan.Step<S> step, Consumer<Reply> onReply) {
         if (step instanceof Plan.Execute<S> execute) {
-            inbox.accept(
-                    execute.intent().command(),
-                    reply -> run(execute.then().apply(reply.answer()), onReply));
+            inbox.accept(execute.intent().command(), reply -> run(execute.then().apply(reply.answer()), onReply));
         } else {
             onReply.accept(Reply.of(((Plan.Done<S>) step).answer()));
         }
@@ -54,13 +51,9 @@ record Dispatch<S>(
         partition.ask(
                 feature,
                 rounds.question(0),
-                reply ->
-                        (reply.isAccepted() ? rounds.answer() : Optional.of(reply.answer()))
-                                .ifPresentOrElse(
-                                        answer ->
-                                                onReply.accept(
-                                                        new Reply(
-                                                                answer, reply.positions(), false)),
-                                        () -> ask(asking, onReply)));
+                reply -> (reply.isAccepted() ? rounds.answer() : Optional.of(reply.answer()))
+                        .ifPresentOrElse(
+                                answer -> onReply.accept(new Reply(answer, reply.positions(), false)),
+                                () -> ask(asking, onReply)));
     }
 }

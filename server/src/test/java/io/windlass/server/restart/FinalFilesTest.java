@@ -31,14 +31,7 @@ class FinalFilesTest {
         boot();
         machine.call("POST /v1/leaderboards", "id", "chess", "reset", "* * * * *");
         for (long points = 1; points <= MEMBERS; points++) {
-            machine.call(
-                    "POST " + BOARD + "/scores",
-                    "id",
-                    "chess",
-                    "user",
-                    "u" + points,
-                    "delta",
-                    points);
+            machine.call("POST " + BOARD + "/scores", "id", "chess", "user", "u" + points, "delta", points);
         }
         long end = machine.time().monotonicNanos() + 59_000_000_000L;
         machine.time().until(() -> machine.time().monotonicNanos() >= end);
@@ -139,7 +132,9 @@ class FinalFilesTest {
     private List<String> lines() throws IOException {
         byte[] compressed = disk.content(file()).bytes();
         try (GZIPInputStream text = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
         }
     }
 }

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 class FormatTest {
     private final Remarks remarks = new Remarks();
     private final SimulatedDisk disk = new SimulatedDisk(() -> 0);
-    private final Machine machine =
-            new Machine(disk, Limits.State.DEFAULT, List.of(remarks, FormatFeature.ONLY));
+    private final Machine machine = new Machine(disk, Limits.State.DEFAULT, List.of(remarks, FormatFeature.ONLY));
 
     @Test
     void anEventOfANewFormatIsWrittenWhenThatIsRaised() {
@@ -78,8 +77,7 @@ class FormatTest {
     private Machine restart(Feature<?> webhooks) {
         disk.kill();
         disk.restart();
-        return new Machine(disk, Limits.State.DEFAULT, List.of(webhooks, FormatFeature.ONLY))
-                .boot();
+        return new Machine(disk, Limits.State.DEFAULT, List.of(webhooks, FormatFeature.ONLY)).boot();
     }
 
     private Answer putWebhook(Feature<?> webhooks, String id) {
@@ -97,27 +95,17 @@ class FormatTest {
 
     /** The feature as the format 2 release declared it. */
     private static Feature<?> inFirstFormat(Feature<?> feature) {
-        List<?> events =
-                feature.events().stream()
-                        .map(
-                                type ->
-                                        new MessageType<>(
-                                                type.number(),
-                                                type.version(),
-                                                1,
-                                                type.name(),
-                                                type.reader()))
-                        .toList();
-        return (Feature<?>)
-                Proxy.newProxyInstance(
-                        Feature.class.getClassLoader(),
-                        new Class<?>[] {Feature.class},
-                        (proxy, method, arguments) ->
-                                switch (method.getName()) {
-                                    case "events" -> events;
-                                    case "equals" -> proxy == arguments[0];
-                                    default -> method.invoke(feature, arguments);
-                                });
+        List<?> events = feature.events().stream()
+                .map(type -> new MessageType<>(type.number(), type.version(), 1, type.name(), type.reader()))
+                .toList();
+        return (Feature<?>) Proxy.newProxyInstance(
+                Feature.class.getClassLoader(),
+                new Class<?>[] {Feature.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "events" -> events;
+                    case "equals" -> proxy == arguments[0];
+                    default -> method.invoke(feature, arguments);
+                });
     }
 
     private <S> Answer submit(Feature<S> feature, Command<S> command) {

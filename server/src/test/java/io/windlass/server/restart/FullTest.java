@@ -32,9 +32,7 @@ class FullTest {
         assertEquals(Reason.STORAGE_FULL, reason(refused));
         assertFalse(machine.hasFailed(), "" + machine.notes());
         long digest = machine.partition().digest();
-        assertFalse(
-                isUnavailable(
-                        machine.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
+        assertFalse(isUnavailable(machine.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
         assertEquals(Reason.STORAGE_FULL, reason(machine.transfer("x-1", "bank", "alice")));
         assertEquals(digest, machine.partition().digest());
         disk.full(false);
@@ -56,8 +54,7 @@ class FullTest {
         Machine again = new Machine(disk, ROOMY).boot();
         assertFalse(again.hasFailed(), "" + again.notes());
         again.time().settle();
-        assertFalse(
-                isUnavailable(again.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
+        assertFalse(isUnavailable(again.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
         assertEquals(Reason.STORAGE_FULL, reason(again.transfer("x-1", "bank", "alice")));
     }
 
@@ -95,8 +92,7 @@ class FullTest {
         assertTrue(machine.notes().contains("memory short true"), "" + machine.notes());
         assertFalse(isUnavailable(machine.transfer("still", "bank", "a-0")));
         untilSent(machine, 20_000);
-        assertFalse(
-                isUnavailable(machine.call("GET /v1/accounts/{account_id}", "account_id", "a-0")));
+        assertFalse(isUnavailable(machine.call("GET /v1/accounts/{account_id}", "account_id", "a-0")));
     }
 
     @Test
@@ -104,16 +100,13 @@ class FullTest {
         Machine roomy = new Machine(disk, ROOMY).boot();
         roomy.open("bank", "external");
         roomy.open("alice", "customer");
-        Limits.State tight =
-                new Limits.State(1L << 40, 300, roomy.partition().memoryBytes() * 9 / 10);
+        Limits.State tight = new Limits.State(1L << 40, 300, roomy.partition().memoryBytes() * 9 / 10);
         disk.kill();
         disk.restart();
         Machine machine = new Machine(disk, tight).boot();
         assertEquals(Reason.STORAGE_FULL, reason(machine.transfer("x-1", "bank", "alice")));
         assertTrue(machine.notes().contains("memory short true"), "" + machine.notes());
-        assertFalse(
-                isUnavailable(
-                        machine.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
+        assertFalse(isUnavailable(machine.call("GET /v1/accounts/{account_id}", "account_id", "alice")));
     }
 
     private long afterRestart(Machine machine) {
@@ -142,10 +135,7 @@ class FullTest {
     private List<Reply> send(Machine machine) {
         List<Reply> replies = new ArrayList<>();
         for (int i = 0; i < BATCH; i++) {
-            machine.begin(
-                    replies::add,
-                    "POST /v1/transfers",
-                    Machine.transferFields("f-" + sent++, "bank", "alice"));
+            machine.begin(replies::add, "POST /v1/transfers", Machine.transferFields("f-" + sent++, "bank", "alice"));
         }
         machine.time().until(() -> replies.size() == BATCH || machine.hasFailed());
         assertFalse(machine.hasFailed(), "" + machine.notes());

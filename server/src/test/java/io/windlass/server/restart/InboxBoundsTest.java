@@ -18,8 +18,7 @@ class InboxBoundsTest {
     private static final String OPEN = "PUT /v1/accounts/{account_id}";
     private static final int EXCESS = 50;
 
-    private final Machine machine =
-            new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT).boot();
+    private final Machine machine = new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT).boot();
     private final List<Reply> replies = new ArrayList<>();
 
     @Test
@@ -46,9 +45,8 @@ class InboxBoundsTest {
         assertTrue(replies.stream().allMatch(InboxBoundsTest::isOverload), "" + replies);
         machine.time().until(() -> replies.size() == most + EXCESS);
         assertEquals(before + most, machine.partition().committed().sequence());
-        assertTrue(
-                replies.subList(EXCESS, replies.size()).stream()
-                        .allMatch(reply -> reply.answer() instanceof Answer.Accepted));
+        assertTrue(replies.subList(EXCESS, replies.size()).stream()
+                .allMatch(reply -> reply.answer() instanceof Answer.Accepted));
         open("a" + most, metadata);
         machine.time().until(() -> replies.size() == most + EXCESS + 1);
         assertEquals(before + most + 1, machine.partition().committed().sequence());
@@ -56,20 +54,10 @@ class InboxBoundsTest {
 
     private void open(String account, Map<String, String> metadata) {
         machine.begin(
-                replies::add,
-                OPEN,
-                "account_id",
-                account,
-                "kind",
-                "customer",
-                "currency",
-                "USD",
-                "metadata",
-                metadata);
+                replies::add, OPEN, "account_id", account, "kind", "customer", "currency", "USD", "metadata", metadata);
     }
 
     private static boolean isOverload(Reply reply) {
-        return reply.answer() instanceof Unavailable refusal
-                && refusal.reason() == Unavailable.Reason.OVERLOADED;
+        return reply.answer() instanceof Unavailable refusal && refusal.reason() == Unavailable.Reason.OVERLOADED;
     }
 }

@@ -74,7 +74,8 @@ class KeptFilesTest {
                 continue;
             }
             whole++;
-            TwoTopics.assertWhole(TwoTopics.machine(target.disk(), TwoTopics.THINS).boot());
+            TwoTopics.assertWhole(
+                    TwoTopics.machine(target.disk(), TwoTopics.THINS).boot());
         } while (countdown <= 0);
         assertTrue(whole > 2, "copies: " + whole);
     }
@@ -113,8 +114,7 @@ class KeptFilesTest {
 
     /** Counts the steps from the first one of retention on. */
     private void happen(Accident accident, String step) {
-        boolean hasBegun =
-                step.contains("/kept/") || disk.paths().contains(KeptFiles.path(TwoTopics.LOG));
+        boolean hasBegun = step.contains("/kept/") || disk.paths().contains(KeptFiles.path(TwoTopics.LOG));
         if (hasBegun && --countdown == 0) {
             switch (accident) {
                 case POWER_FAILURE -> disk.crash();

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Three replicas, each with kept files of its own, which they copy from each other. */
 class KeptReplicasTest {
     private static final List<String> NODES = List.of("1", "2", "3");
-    private static final Limits.State KEEPS_ALL =
-            new Limits.State(1L << 40, 20, 1L << 40, new Limits.Ids(50, 20));
+    private static final Limits.State KEEPS_ALL = new Limits.State(1L << 40, 20, 1L << 40, new Limits.Ids(50, 20));
 
     private final VirtualTime time = new VirtualTime();
     private final Map<String, SimulatedDisk> disks = new TreeMap<>();
@@ -39,16 +38,14 @@ class KeptReplicasTest {
             start(node, TwoTopics.THINS);
         }
         TwoTopics.rest(time);
-        leader =
-                NODES.stream()
-                        .filter(
-                                node ->
-                                        machines.get(node)
-                                                .call("PUT /v1/topics/{topic}", "topic", "first")
-                                                .isAccepted())
-                        .findFirst()
-                        .orElseThrow();
-        List<String> others = NODES.stream().filter(node -> !node.equals(leader)).toList();
+        leader = NODES.stream()
+                .filter(node -> machines.get(node)
+                        .call("PUT /v1/topics/{topic}", "topic", "first")
+                        .isAccepted())
+                .findFirst()
+                .orElseThrow();
+        List<String> others =
+                NODES.stream().filter(node -> !node.equals(leader)).toList();
         near = others.get(0);
         far = others.get(1);
     }
@@ -67,7 +64,8 @@ class KeptReplicasTest {
         TwoTopics.assertWhole(machines.get(far));
         TwoTopics.assertFreed(disks.get(far));
         assertEquals(
-                machines.get(leader).partition().digest(), machines.get(far).partition().digest());
+                machines.get(leader).partition().digest(),
+                machines.get(far).partition().digest());
     }
 
     @Test
@@ -131,9 +129,7 @@ class KeptReplicasTest {
         time.settle();
         disks.get(node).kill();
         disks.get(node).restart();
-        machines.put(
-                node,
-                TwoTopics.machine(disks.get(node), state).join(time, new Wire(node), node, NODES));
+        machines.put(node, TwoTopics.machine(disks.get(node), state).join(time, new Wire(node), node, NODES));
     }
 
     /** The link of one node. */

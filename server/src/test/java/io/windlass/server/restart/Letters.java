@@ -141,8 +141,7 @@ final class Letters implements Feature<String> {
 
     @Override
     public List<MessageType<Command<String>>> commands() {
-        return List.of(
-                new MessageType<>(1, 1, 1, "Letter", source -> new Letter(source.u32(), Bug.NONE)));
+        return List.of(new MessageType<>(1, 1, 1, "Letter", source -> new Letter(source.u32(), Bug.NONE)));
     }
 
     @Override

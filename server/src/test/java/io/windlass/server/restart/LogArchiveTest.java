@@ -31,10 +31,10 @@ class LogArchiveTest {
     private static final int SEGMENT_BYTES = 16 << 10;
     private static final int TRANSFERS = 300;
     private static final Duration DAY = Duration.ofDays(1);
-    private static final Limits.State STATE =
-            Limits.DEFAULT.caring(new Limits.Care(DAY.toNanos(), 1_000_000_000L)).state();
-    private static final LogSettings LOG =
-            new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
+    private static final Limits.State STATE = Limits.DEFAULT
+            .caring(new Limits.Care(DAY.toNanos(), 1_000_000_000L))
+            .state();
+    private static final LogSettings LOG = new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
 
     private final SimulatedDisk disk = new SimulatedDisk(new Random(1)::nextLong);
     private final List<Feature<?>> features = List.of(new WalletFeature());
@@ -112,7 +112,8 @@ class LogArchiveTest {
         int bytes = disk.content(path).bytes().length;
         for (int offset = 0; offset < bytes; offset++) {
             disk.flip(path, offset, 1 << (offset % 8));
-            String damage = assertThrows(DamagedLogException.class, () -> scan(segment)).damage();
+            String damage =
+                    assertThrows(DamagedLogException.class, () -> scan(segment)).damage();
             assertTrue(damage.contains(path + " at offset "), damage);
             disk.repair(path);
         }

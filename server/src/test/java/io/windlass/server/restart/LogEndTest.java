@@ -27,8 +27,7 @@ class LogEndTest {
     private static final long KEPT_NANOS = 2_000_000_000L;
     private static final Limits.State KEEPING =
             new Limits.State(1L << 40, 50, 1L << 40, new Limits.Ids(50, 20), KEPT_NANOS);
-    private static final LogSettings LOG =
-            new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
+    private static final LogSettings LOG = new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
     private static final String FIRST = LOG.path(1);
 
     private final SimulatedDisk disk = new SimulatedDisk(new Random(1)::nextLong);

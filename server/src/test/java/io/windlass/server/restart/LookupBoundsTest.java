@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reads of the log are bounded: for repeated ids and for questions about transfers. */
 class LookupBoundsTest {
-    private final Machine machine =
-            new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT).boot();
+    private final Machine machine = new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT).boot();
     private final List<Reply> replies = new ArrayList<>();
 
     @BeforeEach
@@ -56,10 +55,7 @@ class LookupBoundsTest {
 
     private void repeat(int times) {
         for (int i = 0; i < times; i++) {
-            machine.begin(
-                    replies::add,
-                    "POST /v1/transfers",
-                    Machine.transferFields("t-1", "bank", "alice"));
+            machine.begin(replies::add, "POST /v1/transfers", Machine.transferFields("t-1", "bank", "alice"));
         }
     }
 
@@ -76,7 +72,6 @@ class LookupBoundsTest {
     }
 
     private static boolean isOverload(Reply reply) {
-        return reply.answer() instanceof Unavailable refusal
-                && refusal.reason() == Unavailable.Reason.OVERLOADED;
+        return reply.answer() instanceof Unavailable refusal && refusal.reason() == Unavailable.Reason.OVERLOADED;
     }
 }

@@ -96,20 +96,16 @@ public final class Machine implements PartitionObserver {
 
     private void start(ReplicaLink link, String node, List<String> nodes) {
         Loop reader = time.slow(readerNanos);
-        PartitionPorts world =
-                new PartitionPorts(disk, time, random::nextLong, time, time, reader, link);
-        LogSettings log =
-                new LogSettings(
-                        "partitions/1", 1, segmentBytes, segmentBytes / 8, segmentBytes / 4);
-        partition =
-                new Partition(
-                        1,
-                        features,
-                        world,
-                        new RaftConsensus(world, new RaftSettings(node, nodes, log, 40)),
-                        new LogReader(disk, log),
-                        limits(),
-                        this);
+        PartitionPorts world = new PartitionPorts(disk, time, random::nextLong, time, time, reader, link);
+        LogSettings log = new LogSettings("partitions/1", 1, segmentBytes, segmentBytes / 8, segmentBytes / 4);
+        partition = new Partition(
+                1,
+                features,
+                world,
+                new RaftConsensus(world, new RaftSettings(node, nodes, log, 40)),
+                new LogReader(disk, log),
+                limits(),
+                this);
         partition.start();
     }
 
@@ -139,14 +135,7 @@ public final class Machine implements PartitionObserver {
 
     /** Opens an account and waits for the reply. */
     public Reply open(String account, String kind, String currency) {
-        return call(
-                "PUT /v1/accounts/{account_id}",
-                "account_id",
-                account,
-                "kind",
-                kind,
-                "currency",
-                currency);
+        return call("PUT /v1/accounts/{account_id}", "account_id", account, "kind", kind, "currency", currency);
     }
 
     Reply transfer(String id, String from, String to) {
@@ -155,16 +144,7 @@ public final class Machine implements PartitionObserver {
 
     static Object[] transferFields(String id, String from, String to) {
         return new Object[] {
-            "from_account",
-            from,
-            "to_account",
-            to,
-            "amount",
-            "1.00",
-            "currency",
-            "USD",
-            "transaction_id",
-            id
+            "from_account", from, "to_account", to, "amount", "1.00", "currency", "USD", "transaction_id", id
         };
     }
 
@@ -349,13 +329,11 @@ public final class Machine implements PartitionObserver {
         time.execute(partition::tick);
     }
 
-    private <S> void begin(
-            Feature<S> feature, String words, Map<String, Object> raw, Consumer<Reply> onReply) {
-        Endpoint<S> endpoint =
-                feature.endpoints().stream()
-                        .filter(found -> words.equals(found.method() + " " + found.path()))
-                        .findFirst()
-                        .orElseThrow();
+    private <S> void begin(Feature<S> feature, String words, Map<String, Object> raw, Consumer<Reply> onReply) {
+        Endpoint<S> endpoint = feature.endpoints().stream()
+                .filter(found -> words.equals(found.method() + " " + found.path()))
+                .findFirst()
+                .orElseThrow();
         Read<Request> read = ReadRequest.read(0, shared, endpoint.fields(), raw);
         Request request = ((Read.Good<Request>) read).value();
         new Dispatch<>(feature, partition, (command, then) -> submit(feature, command, then))

@@ -48,12 +48,10 @@ final class Office {
         for (int i = 0; i < all.length; i++) {
             int index = i;
             open.add(index);
-            submit(
-                    all[i],
-                    reply -> {
-                        answers[index] = reply.answer();
-                        open.remove((Integer) index);
-                    });
+            submit(all[i], reply -> {
+                answers[index] = reply.answer();
+                open.remove((Integer) index);
+            });
         }
         machine.runUntil(open::isEmpty);
         return List.of(answers);

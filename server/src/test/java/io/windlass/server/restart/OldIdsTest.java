@@ -28,7 +28,8 @@ class OldIdsTest {
     @Test
     void idsOfAllAgesAreRecalledBeforeAndAfterRestarts() throws IOException {
         Machine machine = worked();
-        assertTrue(disk.list(ARCHIVE).size() > 25, "files: " + disk.list(ARCHIVE).size());
+        assertTrue(
+                disk.list(ARCHIVE).size() > 25, "files: " + disk.list(ARCHIVE).size());
         assertAllAreRecalled(machine);
         long digest = machine.partition().digest();
         machine = restarted(AGEING);
@@ -81,9 +82,7 @@ class OldIdsTest {
         disk.restart();
         disk.flip(ARCHIVE + "/" + disk.list(ARCHIVE).get(3), 5_000, 1);
         machine = new Machine(disk, AGEING).boot();
-        assertTrue(
-                machine.note("snapshot failed").orElseThrow().contains("at offset 4096"),
-                "" + machine.notes());
+        assertTrue(machine.note("snapshot failed").orElseThrow().contains("at offset 4096"), "" + machine.notes());
         assertEquals(digest, machine.partition().digest());
         assertAllAreRecalled(machine);
     }
@@ -156,9 +155,7 @@ class OldIdsTest {
     }
 
     private static String name(int id) {
-        return id % 2 == 0
-                ? "t-" + id
-                : String.format("0190163d-8694-7%03x-8000-%012x", id, id * 7_919L);
+        return id % 2 == 0 ? "t-" + id : String.format("0190163d-8694-7%03x-8000-%012x", id, id * 7_919L);
     }
 
     private void assertAllAreRecalled(Machine machine) {
@@ -174,12 +171,7 @@ class OldIdsTest {
     }
 
     private static Reply read(Machine machine, int id) {
-        return machine.call(
-                "GET /v1/transfers/{transaction_id}",
-                "transaction_id",
-                name(id),
-                "from_account",
-                "bank");
+        return machine.call("GET /v1/transfers/{transaction_id}", "transaction_id", name(id), "from_account", "bank");
     }
 
     private Machine restarted(Limits.State state) {

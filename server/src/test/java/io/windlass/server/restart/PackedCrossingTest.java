@@ -57,9 +57,7 @@ class PackedCrossingTest {
             assertEquals(expected, wallet.u16(i, ResultLayout.CODE_AT), "transfer " + i);
             if (expected == 0) {
                 paid += i + 1;
-                assertEquals(
-                        ResultLayout.FROM_KNOWN | ResultLayout.TO_KNOWN,
-                        wallet.u16(i, ResultLayout.FLAGS_AT));
+                assertEquals(ResultLayout.FROM_KNOWN | ResultLayout.TO_KNOWN, wallet.u16(i, ResultLayout.FLAGS_AT));
                 assertEquals(-paid, wallet.u64(i, ResultLayout.FIRST_AT));
                 assertEquals(paid, wallet.u64(i, ResultLayout.SECOND_AT));
             }
@@ -93,8 +91,9 @@ class PackedCrossingTest {
     @Test
     void theReplyToARunTellsHowFarTheReceiverIs() {
         wallet.send(0);
-        List<Run> runs =
-                wallet.machine.partition().departures().stream().map(OutgoingRun::run).toList();
+        List<Run> runs = wallet.machine.partition().departures().stream()
+                .map(OutgoingRun::run)
+                .toList();
 
         assertEquals(0, wallet.received(Run.empty(1)));
         assertEquals(-1, wallet.received(runs.get(1)));
@@ -111,35 +110,24 @@ class PackedCrossingTest {
 
         Wallet(RunFeature<S> feature) {
             this.feature = feature;
-            this.machine =
-                    new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT, List.of(feature))
-                            .boot();
+            this.machine = new Machine(new SimulatedDisk(() -> 0), Limits.State.DEFAULT, List.of(feature)).boot();
         }
 
         /** Returns when all transfers have begun. */
         void send(int flags) {
             long payer = open(Slots.idIn(0, 0, 2), "external");
             long payee = open(Slots.idIn(0, 1, 2), "customer");
-            String cold =
-                    IntStream.range(0, 99)
-                            .mapToObj(i -> "cold-" + i)
-                            .filter(id -> Slots.of(0, id) >= Slots.COUNT / 2)
-                            .findFirst()
-                            .orElseThrow();
+            String cold = IntStream.range(0, 99)
+                    .mapToObj(i -> "cold-" + i)
+                    .filter(id -> Slots.of(0, id) >= Slots.COUNT / 2)
+                    .findFirst()
+                    .orElseThrow();
             long frozen = open(cold, "customer");
-            machine.call(
-                    "POST /v1/accounts/{account_id}/freeze",
-                    "account_id",
-                    cold,
-                    "direction",
-                    "credit");
+            machine.call("POST /v1/accounts/{account_id}/freeze", "account_id", cold, "direction", "credit");
             int currency = (int) AnswerNumbers.of(resolve(cold), "detail") & 0xFFFF;
             Sink bytes = new Sink(COUNT * TransferLayout.BYTES);
             for (int i = 0; i < COUNT; i++) {
-                bytes.u64(1)
-                        .u64(i)
-                        .u64(payer)
-                        .u64(i % 10 == 3 ? frozen : i % 50 == 7 ? payee + 99 : payee);
+                bytes.u64(1).u64(i).u64(payer).u64(i % 10 == 3 ? frozen : i % 50 == 7 ? payee + 99 : payee);
                 bytes.u64(i + 1)
                         .u16(currency)
                         .u8(TransferLayout.TRANSFER)
@@ -148,19 +136,17 @@ class PackedCrossingTest {
                         .u64(0)
                         .u64(0);
             }
-            packed =
-                    feature.packed()
-                            .get(0)
-                            .opener()
-                            .open(new Packed.Caller(0, true), bytes.toBytes())
-                            .orElseThrow();
+            packed = feature.packed()
+                    .get(0)
+                    .opener()
+                    .open(new Packed.Caller(0, true), bytes.toBytes())
+                    .orElseThrow();
             int[] all = IntStream.range(0, COUNT).toArray();
             IntStream.of(all).forEach(index -> packed.across(index, 2, 0));
             packed.read(all, submit(packed.reading(all)));
             long before = machine.partition().committed().sequence();
             machine.partition().submit(feature, packed, all, () -> isDone = true);
-            machine.runUntil(
-                    () -> machine.partition().committed().sequence() == before + COUNT - 3);
+            machine.runUntil(() -> machine.partition().committed().sequence() == before + COUNT - 3);
         }
 
         void carryAll() {

@@ -81,8 +81,6 @@ final class PackedLetters implements PackedItems<String> {
 
     @Override
     public Optional<Unavailable.Reason> unavailable(int index) {
-        return answers[index] instanceof Unavailable unavailable
-                ? Optional.of(unavailable.reason())
-                : Optional.empty();
+        return answers[index] instanceof Unavailable unavailable ? Optional.of(unavailable.reason()) : Optional.empty();
     }
 }

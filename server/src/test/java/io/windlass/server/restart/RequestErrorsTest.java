@@ -60,9 +60,7 @@ class RequestErrorsTest {
     @Test
     void aBugThatHasChangedRowsStopsThePartitionAndAllAreAnswered() {
         List<Answer> answers = office.send(SOUND, new Letter(10, Bug.EVOLVE), SOUND);
-        assertEquals(
-                List.of(Reason.LEADER_CHANGED, Reason.INTERNAL_ERROR, Reason.NO_LEADER),
-                words(answers));
+        assertEquals(List.of(Reason.LEADER_CHANGED, Reason.INTERNAL_ERROR, Reason.NO_LEADER), words(answers));
         assertTrue(office.machine().hasFailed());
     }
 
@@ -84,11 +82,9 @@ class RequestErrorsTest {
     void aCallerThatThrowsHurtsNoOtherOfItsFrame() {
         List<String> replies = new ArrayList<>();
         office.submit(SOUND, reply -> replies.add("first"));
-        office.submit(
-                SOUND,
-                reply -> {
-                    throw new IllegalStateException("a bug in the caller");
-                });
+        office.submit(SOUND, reply -> {
+            throw new IllegalStateException("a bug in the caller");
+        });
         office.submit(SOUND, reply -> replies.add("last"));
         office.machine().runUntil(() -> replies.size() == 2);
         assertEquals(List.of("first", "last"), replies);
@@ -99,22 +95,16 @@ class RequestErrorsTest {
     @Test
     void aQuestionThatMeetsABugIsAnsweredAndReturnsItsPlace() {
         office.send(SOUND);
-        List<Question<String>> questions =
-                List.of(
-                        (state, now) -> {
-                            throw new IllegalStateException("a bug in the question");
-                        },
-                        (state, now) ->
-                                new Finding.Logged<>(
-                                        1,
-                                        (committed, event, moment) -> {
-                                            throw new IllegalStateException("a bug behind it");
-                                        }),
-                        (state, now) ->
-                                new Finding.Later<>(
-                                        answer -> {
-                                            throw new IllegalStateException("a bug outside");
-                                        }));
+        List<Question<String>> questions = List.of(
+                (state, now) -> {
+                    throw new IllegalStateException("a bug in the question");
+                },
+                (state, now) -> new Finding.Logged<>(1, (committed, event, moment) -> {
+                    throw new IllegalStateException("a bug behind it");
+                }),
+                (state, now) -> new Finding.Later<>(answer -> {
+                    throw new IllegalStateException("a bug outside");
+                }));
         int lookups = office.machine().limits().lookups();
         for (int i = 0; i < lookups + 10; i++) {
             for (Question<String> question : questions) {
@@ -130,10 +120,7 @@ class RequestErrorsTest {
         List<Answer> answers = new ArrayList<>();
         office.machine()
                 .partition()
-                .submit(
-                        FormatFeature.ONLY,
-                        new RaiseFormat(2),
-                        reply -> answers.add(reply.answer()));
+                .submit(FormatFeature.ONLY, new RaiseFormat(2), reply -> answers.add(reply.answer()));
         office.machine().runUntil(() -> !answers.isEmpty());
         Malformed refusal = assertInstanceOf(Malformed.class, office.ask(eventAt(1)));
         assertEquals(Malformed.UNKNOWN_POSITION, refusal.code());
@@ -156,11 +143,8 @@ class RequestErrorsTest {
     }
 
     private static Question<String> eventAt(long sequence) {
-        return (state, now) ->
-                new Finding.Logged<>(
-                        sequence,
-                        (committed, event, moment) ->
-                                new Finding.Found<>(event.answer(committed, moment)));
+        return (state, now) -> new Finding.Logged<>(
+                sequence, (committed, event, moment) -> new Finding.Found<>(event.answer(committed, moment)));
     }
 
     private List<String> problems() {
@@ -175,11 +159,7 @@ class RequestErrorsTest {
 
     private static List<Object> words(List<Answer> answers) {
         return answers.stream()
-                .<Object>map(
-                        answer ->
-                                answer instanceof Unavailable unavailable
-                                        ? unavailable.reason()
-                                        : "done")
+                .<Object>map(answer -> answer instanceof Unavailable unavailable ? unavailable.reason() : "done")
                 .toList();
     }
 }

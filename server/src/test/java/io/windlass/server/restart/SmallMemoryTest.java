@@ -63,11 +63,10 @@ class SmallMemoryTest {
         for (String name : disk.list("partitions/1/snapshots")) {
             disk.delete("partitions/1/snapshots/" + name);
         }
-        Machine machine =
-                new Machine(disk, small)
-                        .withSegments(SEGMENT_BYTES)
-                        .withSlowReader(1_000_000)
-                        .boot();
+        Machine machine = new Machine(disk, small)
+                .withSegments(SEGMENT_BYTES)
+                .withSlowReader(1_000_000)
+                .boot();
         assertFalse(machine.note("restored").isPresent());
         assertEquals(digest, machine.partition().digest());
         long most = machine.mostMemory() - small.tableBytes();
@@ -106,10 +105,7 @@ class SmallMemoryTest {
     private static List<Reply> send(Machine machine, int from) {
         List<Reply> replies = new ArrayList<>();
         for (int id = from; id < from + BATCH; id++) {
-            machine.begin(
-                    replies::add,
-                    "POST /v1/transfers",
-                    Machine.transferFields(name(id), "bank", "alice"));
+            machine.begin(replies::add, "POST /v1/transfers", Machine.transferFields(name(id), "bank", "alice"));
         }
         machine.time().until(() -> replies.size() == BATCH || machine.hasFailed());
         assertFalse(machine.hasFailed(), "" + machine.notes());

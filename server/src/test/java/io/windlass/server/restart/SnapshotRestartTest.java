@@ -71,9 +71,12 @@ class SnapshotRestartTest {
     void onlyTwoSnapshotsAreKept() throws IOException {
         worked();
         assertEquals(2, manifests().size());
-        long parts = disk.list(SNAPSHOTS).stream().filter(name -> name.endsWith(".part")).count();
+        long parts = disk.list(SNAPSHOTS).stream()
+                .filter(name -> name.endsWith(".part"))
+                .count();
         String last = last();
-        long newest = disk.list(SNAPSHOTS).stream().filter(n -> n.startsWith(last)).count();
+        long newest =
+                disk.list(SNAPSHOTS).stream().filter(n -> n.startsWith(last)).count();
         assertTrue(parts < 2 * newest, "parts of older ones are left");
     }
 
@@ -92,9 +95,7 @@ class SnapshotRestartTest {
         long events = machine.partition().committed().sequence() - since;
         long snapshots = written(machine) - before;
         assertTrue(snapshots > 0, "none was made");
-        assertTrue(
-                snapshots < 2 * events * EVENT_BYTES,
-                snapshots + " bytes of snapshots for " + events + " events");
+        assertTrue(snapshots < 2 * events * EVENT_BYTES, snapshots + " bytes of snapshots for " + events + " events");
     }
 
     private static long written(Machine machine) {
@@ -124,8 +125,9 @@ class SnapshotRestartTest {
     void damageInAnyFileOfTheNewestSnapshotLeadsToTheOlderOne() throws IOException {
         long digest = worked().partition().digest();
         String newest = last();
-        List<String> names =
-                disk.list(SNAPSHOTS).stream().filter(name -> name.startsWith(newest)).toList();
+        List<String> names = disk.list(SNAPSHOTS).stream()
+                .filter(name -> name.startsWith(newest))
+                .toList();
         assertTrue(names.size() > 3);
         for (String name : names) {
             disk.kill();
@@ -200,15 +202,14 @@ class SnapshotRestartTest {
             machine.open("bank", "external");
             machine.open("alice", "customer");
             int[] manifests = {0};
-            other.beforeStep(
-                    what -> {
-                        if (what.startsWith("write the new") && what.endsWith(".state")) {
-                            manifests[0]++;
-                            if (manifests[0] == 3) {
-                                other.fail(SimulatedDisk.Operation.REPLACE, 1);
-                            }
-                        }
-                    });
+            other.beforeStep(what -> {
+                if (what.startsWith("write the new") && what.endsWith(".state")) {
+                    manifests[0]++;
+                    if (manifests[0] == 3) {
+                        other.fail(SimulatedDisk.Operation.REPLACE, 1);
+                    }
+                }
+            });
             for (int i = 0; manifests[0] < 4; i++) {
                 machine.transfer("t-" + i, "bank", "alice");
             }
@@ -216,7 +217,9 @@ class SnapshotRestartTest {
             assertTrue(machine.note("snapshot failed").isPresent());
             other.crash();
             other.restart();
-            long left = other.paths().stream().filter(path -> path.endsWith(".state")).count();
+            long left = other.paths().stream()
+                    .filter(path -> path.endsWith(".state"))
+                    .count();
             assertEquals(2, left, "with seed " + seed);
         }
     }
@@ -227,17 +230,14 @@ class SnapshotRestartTest {
         machine.open("bank", "external");
         machine.open("alice", "customer");
         List<Long> duringSteps = new ArrayList<>();
-        disk.beforeStep(
-                what -> {
-                    if (what.startsWith("write the new " + SNAPSHOTS)) {
-                        int id = duringSteps.size();
-                        duringSteps.add(machine.partition().committed().sequence());
-                        machine.begin(
-                                reply -> {},
-                                "POST /v1/transfers",
-                                Machine.transferFields("during-" + id, "bank", "alice"));
-                    }
-                });
+        disk.beforeStep(what -> {
+            if (what.startsWith("write the new " + SNAPSHOTS)) {
+                int id = duringSteps.size();
+                duringSteps.add(machine.partition().committed().sequence());
+                machine.begin(
+                        reply -> {}, "POST /v1/transfers", Machine.transferFields("during-" + id, "bank", "alice"));
+            }
+        });
         for (int i = 0; machine.note("made").isEmpty(); i++) {
             machine.transfer("t-" + i, "bank", "alice");
         }
@@ -260,10 +260,7 @@ class SnapshotRestartTest {
             int base = i * 80;
             List<Reply> replies = new ArrayList<>();
             for (int n = base; n < base + 80; n++) {
-                first.begin(
-                        replies::add,
-                        "POST /v1/transfers",
-                        Machine.transferFields("s-" + n, "bank", "alice"));
+                first.begin(replies::add, "POST /v1/transfers", Machine.transferFields("s-" + n, "bank", "alice"));
             }
             first.time().until(() -> replies.size() == 80);
         }
@@ -279,15 +276,13 @@ class SnapshotRestartTest {
         assertTrue(third.note("failed").orElse("").contains("missing"), "" + third.notes());
     }
 
-    private boolean crash(
-            Machine machine, SimulatedDisk other, int step, Map<String, Reply> answered) {
+    private boolean crash(Machine machine, SimulatedDisk other, int step, Map<String, Reply> answered) {
         int[] steps = {0};
-        other.beforeStep(
-                what -> {
-                    if (what.contains(SNAPSHOTS) && ++steps[0] == step) {
-                        other.crash();
-                    }
-                });
+        other.beforeStep(what -> {
+            if (what.contains(SNAPSHOTS) && ++steps[0] == step) {
+                other.crash();
+            }
+        });
         try {
             machine.open("bank", "external");
             machine.open("alice", "customer");
@@ -330,11 +325,15 @@ class SnapshotRestartTest {
     }
 
     private List<String> manifests() throws IOException {
-        return disk.list(SNAPSHOTS).stream().filter(name -> name.endsWith(".state")).toList();
+        return disk.list(SNAPSHOTS).stream()
+                .filter(name -> name.endsWith(".state"))
+                .toList();
     }
 
     private List<String> segments() throws IOException {
-        return disk.list("partitions/1").stream().filter(name -> name.endsWith(".log")).toList();
+        return disk.list("partitions/1").stream()
+                .filter(name -> name.endsWith(".log"))
+                .toList();
     }
 
     private String last() throws IOException {

@@ -26,23 +26,17 @@ import java.util.stream.IntStream;
  */
 final class TwoTopics {
     static final int SEGMENT_BYTES = 16 << 10;
-    static final LogSettings LOG =
-            new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
+    static final LogSettings LOG = new LogSettings("partitions/1", 1, SEGMENT_BYTES, 1 << 11, 1 << 12);
     static final long SECOND = 1_000_000_000L;
     static final Limits.State THINS = Limits.DEFAULT.keeping(SECOND).state();
-    static final Limits.State SCRUBS =
-            Limits.DEFAULT
-                    .keeping(SECOND)
-                    .caring(new Limits.Care(Limits.State.FOR_EVER, SECOND))
-                    .state();
+    static final Limits.State SCRUBS = Limits.DEFAULT
+            .keeping(SECOND)
+            .caring(new Limits.Care(Limits.State.FOR_EVER, SECOND))
+            .state();
 
     /** One letter for each message: its topic. */
     private static final String TRAFFIC =
-            "occcc".repeat(6)
-                    + "o".repeat(25)
-                    + "c".repeat(25)
-                    + "ccocc".repeat(6)
-                    + "c".repeat(25);
+            "occcc".repeat(6) + "o".repeat(25) + "c".repeat(25) + "ccocc".repeat(6) + "c".repeat(25);
 
     private static final String PADDING = "x".repeat(1_000);
 
@@ -61,13 +55,7 @@ final class TwoTopics {
         for (int i = 0; i < TRAFFIC.length(); i++) {
             String topic = TRAFFIC.charAt(i) == 'o' ? "orders" : "clicks";
             List<Object> messages = List.of(Map.of("value", "<" + i + ">" + PADDING));
-            accepted(
-                    machine.call(
-                            "POST /v1/topics/{topic}/messages",
-                            "topic",
-                            topic,
-                            "messages",
-                            messages));
+            accepted(machine.call("POST /v1/topics/{topic}/messages", "topic", topic, "messages", messages));
         }
     }
 
@@ -92,11 +80,10 @@ final class TwoTopics {
     }
 
     private static void assertWhole(Machine machine, String topic) {
-        List<String> sent =
-                IntStream.range(0, TRAFFIC.length())
-                        .filter(i -> TRAFFIC.charAt(i) == topic.charAt(0))
-                        .mapToObj(i -> "<" + i + ">")
-                        .toList();
+        List<String> sent = IntStream.range(0, TRAFFIC.length())
+                .filter(i -> TRAFFIC.charAt(i) == topic.charAt(0))
+                .mapToObj(i -> "<" + i + ">")
+                .toList();
         Reply read = read(machine, topic);
         assertTrue(read.isAccepted(), () -> read + " " + machine.notes());
         assertEquals(
@@ -121,17 +108,18 @@ final class TwoTopics {
 
     /** The clicks take no space beside that of the newest segments. */
     static void assertFreed(SimulatedDisk disk) {
-        long bytes =
-                disk.paths().stream()
-                        .filter(path -> path.endsWith(".log"))
-                        .mapToLong(path -> disk.content(path).bytes().length)
-                        .sum();
+        long bytes = disk.paths().stream()
+                .filter(path -> path.endsWith(".log"))
+                .mapToLong(path -> disk.content(path).bytes().length)
+                .sum();
         assertTrue(bytes < 6 * SEGMENT_BYTES, () -> bytes + " bytes in " + disk.paths());
     }
 
     /** The paths of the kept files, without the catalog. */
     static List<String> kept(SimulatedDisk disk) {
-        return disk.paths().stream().filter(path -> path.matches(".*/kept/.*[.]log")).toList();
+        return disk.paths().stream()
+                .filter(path -> path.matches(".*/kept/.*[.]log"))
+                .toList();
     }
 
     private static void accepted(Reply reply) {

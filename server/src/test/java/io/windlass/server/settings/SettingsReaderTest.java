@@ -16,23 +16,23 @@ import org.junit.jupiter.api.io.TempDir;
 class SettingsReaderTest {
     @Test
     void variablesThatKubernetesSetsAreNoSettings() {
-        Map<String, String> ofServiceWindlass =
-                Map.of(
-                        "WINDLASS_SERVICE_HOST", "10.0.0.1",
-                        "WINDLASS_SERVICE_PORT", "8080",
-                        "WINDLASS_SERVICE_PORT_HTTP", "8080",
-                        "WINDLASS_PORT", "tcp://10.0.0.1:8080",
-                        "WINDLASS_PORT_8080_TCP", "tcp://10.0.0.1:8080",
-                        "WINDLASS_PORT_8080_TCP_PROTO", "tcp",
-                        "WINDLASS_PORT_8080_TCP_PORT", "8080",
-                        "WINDLASS_PORT_8080_TCP_ADDR", "10.0.0.1");
-        Map<String, String> ofServiceWindlassHttp =
-                Map.of(
-                        "WINDLASS_HTTP_SERVICE_HOST", "10.0.0.1",
-                        "WINDLASS_HTTP_PORT", "tcp://10.0.0.1:9090",
-                        "WINDLASS_HTTP_PORT_9090_TCP", "tcp://10.0.0.1:9090");
+        Map<String, String> ofServiceWindlass = Map.of(
+                "WINDLASS_SERVICE_HOST", "10.0.0.1",
+                "WINDLASS_SERVICE_PORT", "8080",
+                "WINDLASS_SERVICE_PORT_HTTP", "8080",
+                "WINDLASS_PORT", "tcp://10.0.0.1:8080",
+                "WINDLASS_PORT_8080_TCP", "tcp://10.0.0.1:8080",
+                "WINDLASS_PORT_8080_TCP_PROTO", "tcp",
+                "WINDLASS_PORT_8080_TCP_PORT", "8080",
+                "WINDLASS_PORT_8080_TCP_ADDR", "10.0.0.1");
+        Map<String, String> ofServiceWindlassHttp = Map.of(
+                "WINDLASS_HTTP_SERVICE_HOST", "10.0.0.1",
+                "WINDLASS_HTTP_PORT", "tcp://10.0.0.1:9090",
+                "WINDLASS_HTTP_PORT_9090_TCP", "tcp://10.0.0.1:9090");
         for (Map<String, String> variables : List.of(ofServiceWindlass, ofServiceWindlassHttp)) {
-            assertEquals("none", new SettingsReader().environment(variables).settings().changes());
+            assertEquals(
+                    "none",
+                    new SettingsReader().environment(variables).settings().changes());
         }
     }
 
@@ -46,28 +46,21 @@ class SettingsReaderTest {
     }
 
     @Test
-    void aTabIsReportedInOneLineWithItsPlaceAndWithoutTheSecret(@TempDir Path directory)
-            throws IOException {
+    void aTabIsReportedInOneLineWithItsPlaceAndWithoutTheSecret(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("a.yaml"), "s3:\n\tsecret: hunter2\n");
 
-        String message =
-                assertThrows(SettingsException.class, () -> new SettingsReader().file(file))
-                        .getMessage();
+        String message = assertThrows(SettingsException.class, () -> new SettingsReader().file(file))
+                .getMessage();
 
-        assertTrue(
-                message.matches(".*TAB.*line 2, column 1.*") && !message.contains("hunter2"),
-                message);
+        assertTrue(message.matches(".*TAB.*line 2, column 1.*") && !message.contains("hunter2"), message);
     }
 
     @Test
     void aMisspeltSettingIsAnError() {
         for (String variable : List.of("WINDLASS_PORT", "WINDLASS_HTTP_PROT", "WINDLASS_SERVICE")) {
             Map<String, String> variables = Map.of(variable, "8080");
-            String message =
-                    assertThrows(
-                                    SettingsException.class,
-                                    () -> new SettingsReader().environment(variables))
-                            .getMessage();
+            String message = assertThrows(SettingsException.class, () -> new SettingsReader().environment(variables))
+                    .getMessage();
             assertTrue(message.contains(variable), message);
         }
     }
@@ -75,35 +68,29 @@ class SettingsReaderTest {
     @Test
     void aRelativePathBeginsWhereTheScriptWasCalled() {
         Path caller = Path.of("/srv/caller");
-        Settings byArgument =
-                new SettingsReader(caller).arguments(List.of("--set", "data.dir=x")).settings();
-        Settings byVariable =
-                new SettingsReader(caller).environment(Map.of("WINDLASS_DATA_DIR", "x")).settings();
+        Settings byArgument = new SettingsReader(caller)
+                .arguments(List.of("--set", "data.dir=x"))
+                .settings();
+        Settings byVariable = new SettingsReader(caller)
+                .environment(Map.of("WINDLASS_DATA_DIR", "x"))
+                .settings();
         assertEquals("/srv/caller/x", byArgument.text(Setting.DATA_DIR));
         assertEquals("/srv/caller/x", byVariable.text(Setting.DATA_DIR));
-        Settings absolute =
-                new SettingsReader(caller).arguments(List.of("--set", "data.dir=/y")).settings();
+        Settings absolute = new SettingsReader(caller)
+                .arguments(List.of("--set", "data.dir=/y"))
+                .settings();
         assertEquals("/y", absolute.text(Setting.DATA_DIR));
     }
 
     @Test
-    void aSecretComesFromAFileByEachSourceAndTheLastSourceWins(@TempDir Path place)
-            throws IOException {
+    void aSecretComesFromAFileByEachSourceAndTheLastSourceWins(@TempDir Path place) throws IOException {
         Path secret = Files.writeString(place.resolve("secret"), "\uFEFF sk_1 \r\n");
-        Path yaml =
-                Files.writeString(place.resolve("a.yaml"), "stripe: {key: {file: " + secret + "}}");
-        for (SettingsReader reader :
-                List.of(
-                        new SettingsReader().file(yaml),
-                        new SettingsReader(place)
-                                .environment(Map.of("WINDLASS_STRIPE_KEY_FILE", "secret")),
-                        new SettingsReader()
-                                .arguments(
-                                        List.of(
-                                                "--set",
-                                                "stripe.key=x",
-                                                "--set",
-                                                "stripe.key.file=" + secret)))) {
+        Path yaml = Files.writeString(place.resolve("a.yaml"), "stripe: {key: {file: " + secret + "}}");
+        for (SettingsReader reader : List.of(
+                new SettingsReader().file(yaml),
+                new SettingsReader(place).environment(Map.of("WINDLASS_STRIPE_KEY_FILE", "secret")),
+                new SettingsReader()
+                        .arguments(List.of("--set", "stripe.key=x", "--set", "stripe.key.file=" + secret)))) {
             assertEquals("sk_1", reader.settings().text(Setting.STRIPE_KEY));
             assertEquals("stripe.key=(set, not shown)", reader.settings().changes());
             reader.arguments(List.of("--set", "stripe.key=sk_2"));
@@ -112,35 +99,30 @@ class SettingsReaderTest {
     }
 
     @Test
-    void aFileOfKeysHasOneInEachLineAndIsNeverTakenForNoKeys(@TempDir Path place)
-            throws IOException {
+    void aFileOfKeysHasOneInEachLineAndIsNeverTakenForNoKeys(@TempDir Path place) throws IOException {
         Path file = place.resolve("keys");
-        SettingsReader reader =
-                new SettingsReader().arguments(List.of("--set", "http.keys.file=" + file));
-        assertTrue(
-                assertThrows(SettingsException.class, reader::settings)
-                        .getMessage()
-                        .contains("no such file"));
+        SettingsReader reader = new SettingsReader().arguments(List.of("--set", "http.keys.file=" + file));
+        assertTrue(assertThrows(SettingsException.class, reader::settings)
+                .getMessage()
+                .contains("no such file"));
         Files.writeString(file, " \n");
-        assertTrue(
-                assertThrows(SettingsException.class, reader::settings)
-                        .getMessage()
-                        .contains("is empty"));
+        assertTrue(assertThrows(SettingsException.class, reader::settings)
+                .getMessage()
+                .contains("is empty"));
         Files.writeString(file, "a\n", StandardCharsets.UTF_16);
-        assertTrue(
-                assertThrows(SettingsException.class, reader::settings)
-                        .getMessage()
-                        .contains("UTF-8"));
+        assertTrue(assertThrows(SettingsException.class, reader::settings)
+                .getMessage()
+                .contains("UTF-8"));
         Files.writeString(file, "a\n\nb\n");
         assertEquals(List.of("a", "b"), reader.settings().list(Setting.HTTP_KEYS));
-        Map<String, String> both =
-                Map.of("WINDLASS_HTTP_KEYS", "a", "WINDLASS_HTTP_KEYS_FILE", "b");
+        Map<String, String> both = Map.of("WINDLASS_HTTP_KEYS", "a", "WINDLASS_HTTP_KEYS_FILE", "b");
         assertThrows(SettingsException.class, () -> new SettingsReader().environment(both));
     }
 
     @Test
     void aNodeStartsInAShellThatHasTheVariablesOfTheOtherVerbs() {
         Map<String, String> variables = Map.of("WINDLASS_KEY", "k", "WINDLASS_TARGET", "a:1");
-        assertEquals("none", new SettingsReader().environment(variables).settings().changes());
+        assertEquals(
+                "none", new SettingsReader().environment(variables).settings().changes());
     }
 }

@@ -28,13 +28,12 @@ class SettingsReferenceTest {
         for (Setting setting : Setting.values()) {
             assertTrue(
                     comments.getOrDefault(setting.key(), "").contains(" "),
-                    () ->
-                            "add "
-                                    + setting.key()
-                                    + " to conf/windlass.yaml, a level for each word,"
-                                    + " with its default \""
-                                    + setting.defaultValue()
-                                    + "\" and a comment behind it");
+                    () -> "add "
+                            + setting.key()
+                            + " to conf/windlass.yaml, a level for each word,"
+                            + " with its default \""
+                            + setting.defaultValue()
+                            + "\" and a comment behind it");
         }
         assertEquals(
                 "none",
@@ -76,9 +75,7 @@ class SettingsReferenceTest {
         table.append("| setting | default | meaning |\n|---|---|---|\n");
         comments()
                 .forEach(
-                        (key, comment) ->
-                                Setting.ofKey(key)
-                                        .ifPresent(setting -> table.append(row(setting, comment))));
+                        (key, comment) -> Setting.ofKey(key).ifPresent(setting -> table.append(row(setting, comment))));
         return table.toString();
     }
 

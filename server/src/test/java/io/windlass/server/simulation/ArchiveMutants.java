@@ -28,16 +28,12 @@ final class ArchiveMutants {
 
     /** Rows leave memory before their file is synced. */
     static Lending leavesBeforeTheSync() {
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            @Override
-                            public DiskDraft draft(String path, long bytes) throws IOException {
-                                return path.endsWith(SEALED)
-                                        ? new SimulatedDraft(unsynced(disk), path)
-                                        : super.draft(path, bytes);
-                            }
-                        });
+        return onDisk(disk -> new WrappedDisk(disk) {
+            @Override
+            public DiskDraft draft(String path, long bytes) throws IOException {
+                return path.endsWith(SEALED) ? new SimulatedDraft(unsynced(disk), path) : super.draft(path, bytes);
+            }
+        });
     }
 
     /** A search does not look at the last row of a file. */
@@ -47,12 +43,11 @@ final class ArchiveMutants {
 
     /** The filters rebuilt at a restart contain only one key of each file. */
     static Lending forgetsAfterARestart() {
-        return onSealed(
-                (reads, hashes) -> {
-                    if (reads == 1) {
-                        Arrays.fill(hashes, hashes[HASHES - 1]);
-                    }
-                });
+        return onSealed((reads, hashes) -> {
+            if (reads == 1) {
+                Arrays.fill(hashes, hashes[HASHES - 1]);
+            }
+        });
     }
 
     /** Changes hashes when they are read. */
@@ -77,15 +72,13 @@ final class ArchiveMutants {
     }
 
     private static Lending onSealed(Bug bug) {
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            @Override
-                            public DiskReader reader(String path) throws IOException {
-                                DiskReader reader = super.reader(path);
-                                return path.endsWith(SEALED) ? new Changing(reader, bug) : reader;
-                            }
-                        });
+        return onDisk(disk -> new WrappedDisk(disk) {
+            @Override
+            public DiskReader reader(String path) throws IOException {
+                DiskReader reader = super.reader(path);
+                return path.endsWith(SEALED) ? new Changing(reader, bug) : reader;
+            }
+        });
     }
 
     /** Renames files into place without syncing their contents. */

@@ -26,46 +26,40 @@ final class ConsensusMutants {
 
     /** Now and then a proposal is refused and its commit announced all the same. */
     static Lending acknowledgesTheRefused() {
-        return standing(
-                consensus ->
-                        new Pretending(consensus) {
-                            private int proposals;
+        return standing(consensus -> new Pretending(consensus) {
+            private int proposals;
 
-                            @Override
-                            boolean pretends() {
-                                proposals++;
-                                return proposals % RARELY == 0;
-                            }
-                        });
+            @Override
+            boolean pretends() {
+                proposals++;
+                return proposals % RARELY == 0;
+            }
+        });
     }
 
     /** The partition is not told that the disk is full. */
     static Lending hidesTheFullDisk() {
-        return listening(
-                listener ->
-                        new DelegatingListener(listener) {
-                            @Override
-                            public void room(boolean enough) {}
-                        });
+        return listening(listener -> new DelegatingListener(listener) {
+            @Override
+            public void room(boolean enough) {}
+        });
     }
 
     /** While the disk is full, proposals are announced as committed and logged nowhere. */
     static Lending acceptsWithoutRoom() {
-        return standing(
-                consensus ->
-                        new Pretending(consensus) {
-                            private boolean full;
+        return standing(consensus -> new Pretending(consensus) {
+            private boolean full;
 
-                            @Override
-                            boolean pretends() {
-                                return full;
-                            }
+            @Override
+            boolean pretends() {
+                return full;
+            }
 
-                            @Override
-                            void room(boolean enough) {
-                                full = !enough;
-                            }
-                        });
+            @Override
+            void room(boolean enough) {
+                full = !enough;
+            }
+        });
     }
 
     private static Lending standing(UnaryOperator<Consensus> between) {
@@ -78,14 +72,12 @@ final class ConsensusMutants {
     }
 
     private static Lending listening(UnaryOperator<Consensus.Listener> between) {
-        return standing(
-                consensus ->
-                        new DelegatingConsensus(consensus) {
-                            @Override
-                            public void start(StartPoint from, Listener listener) {
-                                super.start(from, between.apply(listener));
-                            }
-                        });
+        return standing(consensus -> new DelegatingConsensus(consensus) {
+            @Override
+            public void start(StartPoint from, Listener listener) {
+                super.start(from, between.apply(listener));
+            }
+        });
     }
 
     /** Announces commits of proposals that it never passes on. */
@@ -107,20 +99,18 @@ final class ConsensusMutants {
         @Override
         public void start(StartPoint from, Listener partition) {
             listener = partition;
-            super.start(
-                    from,
-                    new DelegatingListener(partition) {
-                        @Override
-                        public void committed(int term, Proposal events, FrameLocation where) {
-                            place = where;
-                            super.committed(term, events, where);
-                        }
+            super.start(from, new DelegatingListener(partition) {
+                @Override
+                public void committed(int term, Proposal events, FrameLocation where) {
+                    place = where;
+                    super.committed(term, events, where);
+                }
 
-                        @Override
-                        public void room(boolean enough) {
-                            Pretending.this.room(enough);
-                        }
-                    });
+                @Override
+                public void room(boolean enough) {
+                    Pretending.this.room(enough);
+                }
+            });
         }
 
         @Override

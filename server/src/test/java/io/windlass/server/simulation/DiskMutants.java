@@ -21,49 +21,43 @@ final class DiskMutants {
 
     /** A sync that does nothing and says it did. */
     static Lending lyingSync() {
-        return onFiles(
-                file ->
-                        new WrappedDisk.WrappedFile(file) {
-                            @Override
-                            public void sync() {}
-                        });
+        return onFiles(file -> new WrappedDisk.WrappedFile(file) {
+            @Override
+            public void sync() {}
+        });
     }
 
     /** A sync takes effect only with the next write, so commits are acknowledged too early. */
     static Lending lateSync() {
-        return onFiles(
-                file ->
-                        new WrappedDisk.WrappedFile(file) {
-                            private boolean owed;
+        return onFiles(file -> new WrappedDisk.WrappedFile(file) {
+            private boolean owed;
 
-                            @Override
-                            public void write(long offset, ByteBuffer source) throws IOException {
-                                if (owed) {
-                                    super.sync();
-                                }
-                                super.write(offset, source);
-                            }
+            @Override
+            public void write(long offset, ByteBuffer source) throws IOException {
+                if (owed) {
+                    super.sync();
+                }
+                super.write(offset, source);
+            }
 
-                            @Override
-                            public void sync() {
-                                owed = true;
-                            }
-                        });
+            @Override
+            public void sync() {
+                owed = true;
+            }
+        });
     }
 
     /** A write that leaves its last sector out, if it has several. */
     static Lending shortWrite() {
-        return onFiles(
-                file ->
-                        new WrappedDisk.WrappedFile(file) {
-                            @Override
-                            public void write(long offset, ByteBuffer source) throws IOException {
-                                if (source.remaining() > 512) {
-                                    source.limit(source.limit() - 512);
-                                }
-                                super.write(offset, source);
-                            }
-                        });
+        return onFiles(file -> new WrappedDisk.WrappedFile(file) {
+            @Override
+            public void write(long offset, ByteBuffer source) throws IOException {
+                if (source.remaining() > 512) {
+                    source.limit(source.limit() - 512);
+                }
+                super.write(offset, source);
+            }
+        });
     }
 
     /** After a restart a replaced file is half new and half old. */
@@ -83,8 +77,7 @@ final class DiskMutants {
 
                     @Override
                     public Optional<byte[]> read(String path) throws IOException {
-                        return super.read(path)
-                                .map(content -> mixed(content, older.getOrDefault(path, content)));
+                        return super.read(path).map(content -> mixed(content, older.getOrDefault(path, content)));
                     }
                 };
             }
@@ -105,12 +98,10 @@ final class DiskMutants {
                     @Override
                     public DiskFile wrap(String path, DiskFile file) throws IOException {
                         boolean isHint = path.endsWith("commit-hint");
-                        List<String> logs =
-                                disk.list("partitions/1").stream()
-                                        .filter(name -> name.endsWith(".log"))
-                                        .toList();
-                        boolean isLast =
-                                !logs.isEmpty() && path.endsWith(logs.get(logs.size() - 1));
+                        List<String> logs = disk.list("partitions/1").stream()
+                                .filter(name -> name.endsWith(".log"))
+                                .toList();
+                        boolean isLast = !logs.isEmpty() && path.endsWith(logs.get(logs.size() - 1));
                         if (isHint) {
                             file.write(0, ByteBuffer.allocate(HINT_BYTES));
                         } else if (isLast && !damaged) {

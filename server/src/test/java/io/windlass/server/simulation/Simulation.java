@@ -47,9 +47,7 @@ public final class Simulation {
         for (int number = 1; number <= drawn.partitions(); number++) {
             ledgers.add(new Ledger(number, shared, crossings));
         }
-        this.node =
-                new NodeUnderTest(
-                        scheduler, chance.fork(), drawn, Neighbours.NONE, lending, ledgers, trace);
+        this.node = new NodeUnderTest(scheduler, chance.fork(), drawn, Neighbours.NONE, lending, ledgers, trace);
         this.faults = new Faults(scheduler, chance.fork(), drawn, node, trace);
         this.answers = new Answers(ledgers, node.excuses()::isFull);
         Names names = new Names(drawn.partitions(), drawn.accounts());
@@ -61,8 +59,7 @@ public final class Simulation {
             clients.add(new Client(name, scheduler, own, drawn, habits, node, answers, trace));
         }
         if (Drawn.hasDeals(seed)) {
-            clients.add(
-                    Client.dealing(scheduler, chance.fork(), drawn, names, node, answers, trace));
+            clients.add(Client.dealing(scheduler, chance.fork(), drawn, names, node, answers, trace));
         }
     }
 
@@ -78,9 +75,7 @@ public final class Simulation {
             endWithThePower();
         } catch (RuntimeException | Error e) {
             failure =
-                    Optional.of(
-                            new Result.Circumstances(drawn, faults.happened(), trace)
-                                    .report("--seed " + seed, e));
+                    Optional.of(new Result.Circumstances(drawn, faults.happened(), trace).report("--seed " + seed, e));
         }
         return new Result(seed, trace.hash(), scheduler.now(), events(), node.boots(), failure);
     }
@@ -110,8 +105,7 @@ public final class Simulation {
         while (!node.isReady() || !crossings.areOver()) {
             scheduler.step();
             Violation.unless(
-                    scheduler.now() < until,
-                    "liveness: the node does not come back, or I18: stays open: " + crossings);
+                    scheduler.now() < until, "liveness: the node does not come back, or I18: stays open: " + crossings);
         }
         Settlement.check(node, ledgers);
         answers.end();

@@ -20,148 +20,127 @@ public class SourceMutantsTest {
     private static final String COMMITTED = KERNEL + "table/CommittedTable.java";
     private static final String DECIDED = KERNEL + "table/DecidedTable.java";
     private static final String TEXTS = KERNEL + "table/DecidedBytes.java";
-    private static final String WALLET =
-            "verticles/features/src/main/java/io/windlass/features/wallet/";
+    private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
     private static final String TRANSFERS = WALLET + "packed/PackedTransfers.java";
 
-    private static final List<Planted> PLANTED =
-            List.of(
-                    new Planted(
-                            "results told before the commit",
-                            new SourceMutant(
-                                    RUN,
-                                    "builder.promise(new Stretch(outcomes, end));",
-                                    "new Stretch(outcomes, end).keep();"),
-                            "I13"),
-                    new Planted(
-                            "a batch cut between two frames answers one command twice",
-                            new SourceMutant(
-                                    RUN,
-                                    "            promised = end;",
-                                    "promised = isDecided() ? end : end - 1;"),
-                            "the result of another command"),
-                    new Planted(
-                            "a batch cut between two frames answers one command never",
-                            new SourceMutant(
-                                    RUN,
-                                    "            promised = end;",
-                                    "promised = isDecided() ? end : end + 1;"),
-                            "liveness"),
-                    new Planted(
-                            "a dropped frame's packed commands are told as done",
-                            new SourceMutant(
-                                    RUN,
-                                    "answer(from, to, Replies.outcomeUnknown().answer());",
-                                    "ended(to - from);"),
-                            "I13"),
-                    new Planted(
-                            "a dropped row stays in the index",
-                            new SourceMutant(
-                                            APPENDED,
-                                            "row = chunks.count() - 1;",
-                                            "row = chunks.count() - 2;")
-                                    .tryingFirst(50),
-                            "without a fault"),
-                    new Planted(
-                            "an id stays decided though its frame was void",
-                            new SourceMutant(
-                                    APPENDED,
-                                    "        for (long row = chunks.count() - 1;",
-                                    "if (committedCount > 0) {"
-                                            + "sealed.clear(); openDigest = 0; return;}"
-                                            + "for (long row = chunks.count() - 1;"),
-                            ""),
-                    new Planted(
-                            "a commit moves the line one row too far",
-                            new SourceMutant(
-                                    APPENDED,
-                                    "committedCount = oldest.end;",
-                                    "committedCount = oldest.end + 1;"),
-                            ""),
-                    new Planted(
-                            "a pending row is found by its number alone",
-                            new SourceMutant(
-                                    KERNEL + "table/NumberedPlaces.java",
-                                    "rows.matches(place, first, second, third, fourth)",
-                                    "true"),
-                            ""),
-                    new Planted(
-                            "the usual path does not look for the id",
-                            new SourceMutant(
-                                    WALLET + "ledger/Transfer.java",
-                                    "&& !state.isUsed(source.name(), id.value())",
-                                    ""),
-                            "duplicate key"),
-                    new Planted(
-                            "the usual path ignores a frozen destination",
-                            new SourceMutant(
-                                    WALLET + "ledger/Transfer.java",
-                                    "&& refusal(source, destination, amount, currency).isEmpty();",
-                                    "&& refusal(source, destination, amount, currency)"
-                                            + ".filter(no -> no != WalletRejection"
-                                            + ".DESTINATION_FROZEN).isEmpty();"),
-                            "I10"),
-                    new Planted(
-                            "a packed transfer across partitions is done in one",
-                            new SourceMutant(TRANSFERS, "? debit : SEVERAL;", "? debit : debit;"),
-                            ""),
-                    new Planted(
-                            "a replay is not told to be one",
-                            new SourceMutant(
-                                    WALLET + "packed/TransferResults.java",
-                                    "known | (replayed ? ResultLayout.REPLAYED : 0)",
-                                    "known"),
-                            "I7"),
-                    new Planted(
-                            "an answer that logs nothing does not wait",
-                            new SourceMutant(
-                                            KERNEL + "partition/InFlight.java",
-                                            "frame.events().firstSequence() == firstSequence",
-                                            "false")
-                                    .tryingFirst(101),
-                            ""),
-                    new Planted(
-                            "a frame takes more than fits into it",
-                            new SourceMutant(
-                                    KERNEL + "partition/FrameBuilder.java",
-                                    "events.forEach(event -> codec.write(event, sink));\n"
-                                            + "        if (sink.length() > bytesMax) {",
-                                    "events.forEach(event -> codec.write(event, sink));\n"
-                                            + "        if (count < 0) {"),
-                            "a frame is larger than the limit"),
-                    new Planted(
-                            "the digest keeps rows that were removed",
-                            new SourceMutant(COMMITTED, "digest -= rowDigest.of(chunk, at);", ""),
-                            "another digest"),
-                    new Planted(
-                            "a view is not told that a row is removed",
-                            new SourceMutant(COMMITTED, "follower.get().ends(row, chunk, at);", ""),
-                            "guests"),
-                    new Planted(
-                            "a row that takes the place of a removed one is not found there",
-                            new SourceMutant(COMMITTED, "index.move(last, row);", ""),
-                            ""),
-                    new Planted(
-                            "a row that is decided to end can be seen until it has",
-                            new SourceMutant(
-                                    DECIDED,
-                                    "committed.contains(key) : !pending.isEnd(place);",
-                                    "committed.contains(key) : true;"),
-                            ""),
-                    new Planted(
-                            "the room of a text is used again though its removal was void",
-                            new SourceMutant(TEXTS, "rooms.take(removed.at, removed.size);", ""),
-                            ""),
-                    new Planted(
-                            "a text is forgotten when the one before it in its room commits",
-                            new SourceMutant(
-                                            TEXTS,
-                                            "pending.remove(added.at + 1, added.value);",
-                                            "pending.remove(added.at + 1);")
-                                    .tryingFirst(88),
-                            ""));
+    private static final List<Planted> PLANTED = List.of(
+            new Planted(
+                    "results told before the commit",
+                    new SourceMutant(
+                            RUN, "builder.promise(new Stretch(outcomes, end));", "new Stretch(outcomes, end).keep();"),
+                    "I13"),
+            new Planted(
+                    "a batch cut between two frames answers one command twice",
+                    new SourceMutant(RUN, "            promised = end;", "promised = isDecided() ? end : end - 1;"),
+                    "the result of another command"),
+            new Planted(
+                    "a batch cut between two frames answers one command never",
+                    new SourceMutant(RUN, "            promised = end;", "promised = isDecided() ? end : end + 1;"),
+                    "liveness"),
+            new Planted(
+                    "a dropped frame's packed commands are told as done",
+                    new SourceMutant(RUN, "answer(from, to, Replies.outcomeUnknown().answer());", "ended(to - from);"),
+                    "I13"),
+            new Planted(
+                    "a dropped row stays in the index",
+                    new SourceMutant(APPENDED, "row = chunks.count() - 1;", "row = chunks.count() - 2;")
+                            .tryingFirst(50),
+                    "without a fault"),
+            new Planted(
+                    "an id stays decided though its frame was void",
+                    new SourceMutant(
+                            APPENDED,
+                            "        for (long row = chunks.count() - 1;",
+                            "if (committedCount > 0) {"
+                                    + "sealed.clear(); openDigest = 0; return;}"
+                                    + "for (long row = chunks.count() - 1;"),
+                    ""),
+            new Planted(
+                    "a commit moves the line one row too far",
+                    new SourceMutant(APPENDED, "committedCount = oldest.end;", "committedCount = oldest.end + 1;"),
+                    ""),
+            new Planted(
+                    "a pending row is found by its number alone",
+                    new SourceMutant(
+                            KERNEL + "table/NumberedPlaces.java",
+                            "rows.matches(place, first, second, third, fourth)",
+                            "true"),
+                    ""),
+            new Planted(
+                    "the usual path does not look for the id",
+                    new SourceMutant(
+                            WALLET + "ledger/Transfer.java", "&& !state.isUsed(source.name(), id.value())", ""),
+                    "duplicate key"),
+            new Planted(
+                    "the usual path ignores a frozen destination",
+                    new SourceMutant(
+                            WALLET + "ledger/Transfer.java",
+                            "&& refusal(source, destination, amount, currency).isEmpty();",
+                            "&& refusal(source, destination, amount, currency)"
+                                    + ".filter(no -> no != WalletRejection"
+                                    + ".DESTINATION_FROZEN).isEmpty();"),
+                    "I10"),
+            new Planted(
+                    "a packed transfer across partitions is done in one",
+                    new SourceMutant(TRANSFERS, "? debit : SEVERAL;", "? debit : debit;"),
+                    ""),
+            new Planted(
+                    "a replay is not told to be one",
+                    new SourceMutant(
+                            WALLET + "packed/TransferResults.java",
+                            "known | (replayed ? ResultLayout.REPLAYED : 0)",
+                            "known"),
+                    "I7"),
+            new Planted(
+                    "an answer that logs nothing does not wait",
+                    new SourceMutant(
+                                    KERNEL + "partition/InFlight.java",
+                                    "frame.events().firstSequence() == firstSequence",
+                                    "false")
+                            .tryingFirst(101),
+                    ""),
+            new Planted(
+                    "a frame takes more than fits into it",
+                    new SourceMutant(
+                            KERNEL + "partition/FrameBuilder.java",
+                            "events.forEach(event -> codec.write(event, sink));\n"
+                                    + "        if (sink.length() > bytesMax) {",
+                            "events.forEach(event -> codec.write(event, sink));\n" + "        if (count < 0) {"),
+                    "a frame is larger than the limit"),
+            new Planted(
+                    "the digest keeps rows that were removed",
+                    new SourceMutant(COMMITTED, "digest -= rowDigest.of(chunk, at);", ""),
+                    "another digest"),
+            new Planted(
+                    "a view is not told that a row is removed",
+                    new SourceMutant(COMMITTED, "follower.get().ends(row, chunk, at);", ""),
+                    "guests"),
+            new Planted(
+                    "a row that takes the place of a removed one is not found there",
+                    new SourceMutant(COMMITTED, "index.move(last, row);", ""),
+                    ""),
+            new Planted(
+                    "a row that is decided to end can be seen until it has",
+                    new SourceMutant(
+                            DECIDED,
+                            "committed.contains(key) : !pending.isEnd(place);",
+                            "committed.contains(key) : true;"),
+                    ""),
+            new Planted(
+                    "the room of a text is used again though its removal was void",
+                    new SourceMutant(TEXTS, "rooms.take(removed.at, removed.size);", ""),
+                    ""),
+            new Planted(
+                    "a text is forgotten when the one before it in its room commits",
+                    new SourceMutant(
+                                    TEXTS,
+                                    "pending.remove(added.at + 1, added.value);",
+                                    "pending.remove(added.at + 1);")
+                            .tryingFirst(88),
+                    ""));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** A bug, and the message of the check that must find it. */
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
@@ -169,15 +148,8 @@ public class SourceMutantsTest {
     @TestFactory
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(
-                        planted ->
-                                planted.mutant()
-                                        .test(
-                                                planted.name(),
-                                                planted.foundBy(),
-                                                directory,
-                                                Seeds.class,
-                                                SEEDS_MAX));
+                .map(planted ->
+                        planted.mutant().test(planted.name(), planted.foundBy(), directory, Seeds.class, SEEDS_MAX));
     }
 
     /**

@@ -36,63 +36,50 @@ final class StorageMutants {
     static Lending uncheckedSnapshot() {
         List<RowType<?>> types = new ArrayList<>();
         Features.all().stream().map(Feature::tables).forEach(types::addAll);
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            @Override
-                            public Optional<byte[]> read(String path) throws IOException {
-                                Optional<byte[]> content = super.read(path);
-                                return path.endsWith(MANIFEST)
-                                        ? Optional.of(forged(disk, path, content.get(), types))
-                                        : content;
-                            }
-                        });
+        return onDisk(disk -> new WrappedDisk(disk) {
+            @Override
+            public Optional<byte[]> read(String path) throws IOException {
+                Optional<byte[]> content = super.read(path);
+                return path.endsWith(MANIFEST) ? Optional.of(forged(disk, path, content.get(), types)) : content;
+            }
+        });
     }
 
     /** The older snapshots are removed when the first part of a new one is there. */
     static Lending removesTooEarly() {
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            @Override
-                            public DiskDraft draft(String path, long bytes) throws IOException {
-                                if (path.endsWith("-000000.part")) {
-                                    removeOthers(disk, path);
-                                }
-                                return super.draft(path, bytes);
-                            }
-                        });
+        return onDisk(disk -> new WrappedDisk(disk) {
+            @Override
+            public DiskDraft draft(String path, long bytes) throws IOException {
+                if (path.endsWith("-000000.part")) {
+                    removeOthers(disk, path);
+                }
+                return super.draft(path, bytes);
+            }
+        });
     }
 
     /** A restart does not look for snapshots. */
     static Lending forgetsSnapshots() {
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            private boolean looked;
+        return onDisk(disk -> new WrappedDisk(disk) {
+            private boolean looked;
 
-                            @Override
-                            public List<String> list(String directory) throws IOException {
-                                boolean first =
-                                        directory.endsWith(SNAPSHOTS)
-                                                && !directory.contains("/incoming")
-                                                && !looked;
-                                looked |= first;
-                                return first ? List.of() : super.list(directory);
-                            }
-                        });
+            @Override
+            public List<String> list(String directory) throws IOException {
+                boolean first = directory.endsWith(SNAPSHOTS) && !directory.contains("/incoming") && !looked;
+                looked |= first;
+                return first ? List.of() : super.list(directory);
+            }
+        });
     }
 
     /** Recovery takes frames whose checksum is wrong. */
     static Lending uncheckedFrames() {
-        return onDisk(
-                disk ->
-                        new WrappedDisk(disk) {
-                            @Override
-                            public DiskFile wrap(String path, DiskFile file) {
-                                return new UncheckedFile(file, disk, path);
-                            }
-                        });
+        return onDisk(disk -> new WrappedDisk(disk) {
+            @Override
+            public DiskFile wrap(String path, DiskFile file) {
+                return new UncheckedFile(file, disk, path);
+            }
+        });
     }
 
     /** While the disk is full, executed commands are reported as refused. */
@@ -121,13 +108,10 @@ final class StorageMutants {
         return new Lending() {
             @Override
             public Reply reply(Reply reply) {
-                List<Position> old =
-                        reply.positions().stream()
-                                .map(position -> new Position(position.partition(), 1))
-                                .toList();
-                return reply.isAccepted()
-                        ? reply
-                        : new Reply(reply.answer(), old, reply.replayed());
+                List<Position> old = reply.positions().stream()
+                        .map(position -> new Position(position.partition(), 1))
+                        .toList();
+                return reply.isAccepted() ? reply : new Reply(reply.answer(), old, reply.replayed());
             }
         };
     }
@@ -159,7 +143,8 @@ final class StorageMutants {
             return ForgedManifest.of(
                     manifest,
                     types,
-                    number -> disk.read(start + String.format("-%06d.part", number)).orElseThrow());
+                    number -> disk.read(start + String.format("-%06d.part", number))
+                            .orElseThrow());
         } catch (IOException | RuntimeException e) {
             return manifest;
         }
@@ -199,10 +184,7 @@ final class StorageMutants {
                 }
                 if (content.isDamaged(offset + at, offset + at + length)) {
                     CRC32C crc = new CRC32C();
-                    crc.update(
-                            target.duplicate()
-                                    .limit(start + at + length)
-                                    .position(start + at + Long.BYTES));
+                    crc.update(target.duplicate().limit(start + at + length).position(start + at + Long.BYTES));
                     target.putInt(start + at + Integer.BYTES, (int) crc.getValue());
                 }
                 at += length;

@@ -8,10 +8,9 @@ import java.util.Set;
 final class Ambient {
 
     /** Unlike basic arithmetic and the square root, these may differ between processors. */
-    private static final Set<String> PLATFORM_MATHEMATICS =
-            Set.of(
-                    "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh",
-                    "exp", "expm1", "log", "log10", "log1p", "pow", "cbrt", "hypot");
+    private static final Set<String> PLATFORM_MATHEMATICS = Set.of(
+            "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh", "tanh", "exp", "expm1", "log",
+            "log10", "log1p", "pow", "cbrt", "hypot");
 
     private static final Set<String> RANDOM_SOURCES =
             Set.of("java.util.Random", "java.util.SplittableRandom", "java.security.SecureRandom");
@@ -50,8 +49,7 @@ final class Ambient {
     }
 
     static boolean isPlatformMathematics(AccessTarget target) {
-        return target.getOwner().isEquivalentTo(Math.class)
-                && PLATFORM_MATHEMATICS.contains(target.getName());
+        return target.getOwner().isEquivalentTo(Math.class) && PLATFORM_MATHEMATICS.contains(target.getName());
     }
 
     static boolean isLocale(AccessTarget target) {
@@ -85,6 +83,8 @@ final class Ambient {
     }
 
     private static int parameters(AccessTarget target) {
-        return target instanceof CodeUnitAccessTarget unit ? unit.getRawParameterTypes().size() : 0;
+        return target instanceof CodeUnitAccessTarget unit
+                ? unit.getRawParameterTypes().size()
+                : 0;
     }
 }

@@ -34,26 +34,18 @@ class ArchitectureTest {
     /** A message that its feature does not list could be logged, but never read again. */
     @Test
     void everyMessageOfASystemIsListedByItsFeature() {
-        Set<String> listed =
-                Features.all().stream()
-                        .flatMap(
-                                feature ->
-                                        Stream.concat(
-                                                feature.commands().stream(),
-                                                feature.events().stream()))
-                        .map(type -> type.name() + " " + type.number())
-                        .collect(Collectors.toSet());
+        Set<String> listed = Features.all().stream()
+                .flatMap(feature -> Stream.concat(feature.commands().stream(), feature.events().stream()))
+                .map(type -> type.name() + " " + type.number())
+                .collect(Collectors.toSet());
 
-        List<String> declared =
-                WINDLASS.stream()
-                        .filter(Code.in(Code.ROOT + ".features", Code.ROOT + ".metrics"))
-                        .filter(type -> type.isAnnotatedWith(Message.class))
-                        .map(
-                                type ->
-                                        type.getSimpleName()
-                                                + " "
-                                                + type.getAnnotationOfType(Message.class).value())
-                        .toList();
+        List<String> declared = WINDLASS.stream()
+                .filter(Code.in(Code.ROOT + ".features", Code.ROOT + ".metrics"))
+                .filter(type -> type.isAnnotatedWith(Message.class))
+                .map(type -> type.getSimpleName()
+                        + " "
+                        + type.getAnnotationOfType(Message.class).value())
+                .toList();
 
         assertFalse(declared.isEmpty());
         Walls.assertNoBreach(
@@ -70,7 +62,10 @@ class ArchitectureTest {
 
     private static void assertIsThere(String layer) {
         assertFalse(
-                WINDLASS.stream().filter(Code.in(Code.ROOT + "." + layer)).findAny().isEmpty(),
+                WINDLASS.stream()
+                        .filter(Code.in(Code.ROOT + "." + layer))
+                        .findAny()
+                        .isEmpty(),
                 "no class of " + layer + " was read: the walls would stand around nothing");
     }
 }

@@ -30,8 +30,7 @@ final class Code {
 
     /** Whether a class lives in one of the packages or below it. */
     static Predicate<JavaClass> in(String... packages) {
-        return type ->
-                Stream.of(packages).anyMatch(place -> isWithin(type.getPackageName(), place));
+        return type -> Stream.of(packages).anyMatch(place -> isWithin(type.getPackageName(), place));
     }
 
     /** Whether a package or class name is the place itself or lies below it. */

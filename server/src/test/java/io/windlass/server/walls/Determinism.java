@@ -19,11 +19,7 @@ final class Determinism {
             Set.of("java.util.concurrent.TimeUnit", "java.util.concurrent.CompletableFuture");
 
     private static final Set<String> THREADS =
-            Set.of(
-                    "java.lang.Thread",
-                    "java.lang.ThreadLocal",
-                    "java.lang.InheritableThreadLocal",
-                    "java.util.Timer");
+            Set.of("java.lang.Thread", "java.lang.ThreadLocal", "java.lang.InheritableThreadLocal", "java.util.Timer");
 
     private final String root;
     private final Predicate<JavaClass> rules;
@@ -32,13 +28,8 @@ final class Determinism {
     Determinism(String root) {
         this.root = root;
         Predicate<JavaClass> exempt = Code.in(root + ".base.meter", root + ".kernel.ports");
-        this.rules =
-                Code.in(
-                                root + ".base",
-                                root + ".kernel",
-                                root + ".features",
-                                root + ".metrics.alertstore")
-                        .and(exempt.negate());
+        this.rules = Code.in(root + ".base", root + ".kernel", root + ".features", root + ".metrics.alertstore")
+                .and(exempt.negate());
         this.raft = Code.in(root + ".kernel.raft");
     }
 
@@ -57,10 +48,7 @@ final class Determinism {
                         target -> Ambient.isChance(target) && !Ambient.isSeeded(target)),
                 uses("no platform mathematics", "StrictMath", Ambient::isPlatformMathematics),
                 uses("no locale", "the overload that takes Locale.ROOT", Ambient::isLocale),
-                uses(
-                        "no time zone",
-                        "evaluate calendars in edge, log the instant",
-                        Ambient::isZone),
+                uses("no time zone", "evaluate calendars in edge, log the instant", Ambient::isZone),
                 names("no thread", "the partition's loop, or a port of kernel", THREADS::contains),
                 names("no file", "the Disk port", Determinism::isFile),
                 names("no socket", "a port of kernel", name -> Code.isWithin(name, "java.net")),
@@ -103,23 +91,17 @@ final class Determinism {
     }
 
     private static Stream<String> floatingPoint(JavaClass type) {
-        Stream<String> fields =
-                type.getFields().stream()
-                        .filter(field -> isFloating(field.getRawType()))
-                        .map(JavaField::getDescription);
-        Stream<String> signatures =
-                type.getCodeUnits().stream()
-                        .filter(
-                                unit ->
-                                        isFloating(unit.getRawReturnType())
-                                                || unit.getRawParameterTypes().stream()
-                                                        .anyMatch(Determinism::isFloating))
-                        .map(unit -> unit.getDescription());
+        Stream<String> fields = type.getFields().stream()
+                .filter(field -> isFloating(field.getRawType()))
+                .map(JavaField::getDescription);
+        Stream<String> signatures = type.getCodeUnits().stream()
+                .filter(unit -> isFloating(unit.getRawReturnType())
+                        || unit.getRawParameterTypes().stream().anyMatch(Determinism::isFloating))
+                .map(unit -> unit.getDescription());
         return Stream.concat(fields, signatures);
     }
 
     private static boolean isFloating(JavaClass type) {
-        return Set.of("float", "double", "java.lang.Float", "java.lang.Double")
-                .contains(Wall.bareName(type));
+        return Set.of("float", "double", "java.lang.Float", "java.lang.Double").contains(Wall.bareName(type));
     }
 }

@@ -12,7 +12,6 @@ class DeterminismTest {
 
     @TestFactory
     Stream<DynamicTest> everyWallStands() {
-        return new Determinism(Code.ROOT)
-                .walls().stream().map(wall -> Walls.standing(wall, WINDLASS));
+        return new Determinism(Code.ROOT).walls().stream().map(wall -> Walls.standing(wall, WINDLASS));
     }
 }

@@ -22,29 +22,27 @@ import java.util.stream.Stream;
 final class Layers {
 
     /** The features that may depend on another one, as {@code hotel -> wallet}. */
-    static final Set<String> FEATURE_EDGES =
-            Set.of("hotel -> wallet", "hotel -> payment", "payment -> wallet");
+    static final Set<String> FEATURE_EDGES = Set.of("hotel -> wallet", "hotel -> payment", "payment -> wallet");
 
     /** The packages and types below the root of a system that other code may name. */
-    private static final Set<String> EXPORTED =
-            Set.of(
-                    // Payments and hotels order transfers, and hotels order payments.
-                    "features.wallet.orders",
-                    "features.payment.rules.PaymentOrder",
-                    "features.payment.state.PaymentOutcome",
-                    "features.payment.state.PaymentSettings",
-                    // The server configures metrics, and connects it with the log and the other
-                    // nodes.
-                    "metrics.alerting.Entries",
-                    "metrics.alerting.notify.NotifierSettings",
-                    "metrics.alertstore.AlertsFeature",
-                    "metrics.api.SharedRetention",
-                    "metrics.ingest.KafkaSamples",
-                    "metrics.ingest.QueueSamples",
-                    "metrics.remote.ClusterPeers",
-                    "metrics.remote.RemoteOutputs",
-                    "metrics.remote.RemoteWriteTarget",
-                    "metrics.tsdb.SampleTopic");
+    private static final Set<String> EXPORTED = Set.of(
+            // Payments and hotels order transfers, and hotels order payments.
+            "features.wallet.orders",
+            "features.payment.rules.PaymentOrder",
+            "features.payment.state.PaymentOutcome",
+            "features.payment.state.PaymentSettings",
+            // The server configures metrics, and connects it with the log and the other
+            // nodes.
+            "metrics.alerting.Entries",
+            "metrics.alerting.notify.NotifierSettings",
+            "metrics.alertstore.AlertsFeature",
+            "metrics.api.SharedRetention",
+            "metrics.ingest.KafkaSamples",
+            "metrics.ingest.QueueSamples",
+            "metrics.remote.ClusterPeers",
+            "metrics.remote.RemoteOutputs",
+            "metrics.remote.RemoteWriteTarget",
+            "metrics.tsdb.SampleTopic");
 
     private final String root;
 
@@ -136,10 +134,7 @@ final class Layers {
     }
 
     private static boolean isUnlisted(String from, String to) {
-        return !from.isEmpty()
-                && !to.isEmpty()
-                && !from.equals(to)
-                && !FEATURE_EDGES.contains(from + " -> " + to);
+        return !from.isEmpty() && !to.isEmpty() && !from.equals(to) && !FEATURE_EDGES.contains(from + " -> " + to);
     }
 
     /** The feature a class belongs to; empty outside the features. */

@@ -16,11 +16,10 @@ final class PackagePages {
     private PackagePages() {}
 
     static List<String> missing(List<Source> sources) {
-        Set<Path> described =
-                sources.stream()
-                        .filter(source -> source.path().endsWith(PAGE))
-                        .map(source -> source.path().getParent())
-                        .collect(Collectors.toSet());
+        Set<Path> described = sources.stream()
+                .filter(source -> source.path().endsWith(PAGE))
+                .map(source -> source.path().getParent())
+                .collect(Collectors.toSet());
         return sources.stream()
                 .filter(Source::isMain)
                 .map(source -> source.path().getParent())

@@ -28,12 +28,8 @@ final class PackageStyle {
     }
 
     private static Stream<String> fullPackages(List<Source> sources) {
-        Map<Path, Long> files =
-                sources.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        source -> source.path().getParent(),
-                                        Collectors.counting()));
+        Map<Path, Long> files = sources.stream()
+                .collect(Collectors.groupingBy(source -> source.path().getParent(), Collectors.counting()));
         return files.entrySet().stream()
                 .filter(one -> one.getValue() > FILES_MAX)
                 .map(one -> one.getKey().toString());

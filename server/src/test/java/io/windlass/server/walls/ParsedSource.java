@@ -21,7 +21,8 @@ record ParsedSource(Source source, CompilationUnitTree unit, SourcePositions pos
      * Parses all sources with one compiler, since starting one takes longer than parsing a file.
      */
     static List<ParsedSource> of(List<Source> sources) {
-        List<Text> texts = sources.stream().map(source -> new Text(source.text())).toList();
+        List<Text> texts =
+                sources.stream().map(source -> new Text(source.text())).toList();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         JavacTask task = (JavacTask) compiler.getTask(null, null, null, null, null, texts);
         SourcePositions positions = Trees.instance(task).getSourcePositions();

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.Test;
  * takes.
  */
 class PlainDataTest {
-    private static final List<Class<?>> RELAYED =
-            List.of(Lookup.class, Survey.class, SharedTable.class, Origin.class);
+    private static final List<Class<?>> RELAYED = List.of(Lookup.class, Survey.class, SharedTable.class, Origin.class);
 
     /** The types of which each node has its own instances. */
     private static final Set<Class<?>> NODE_PARTS =
@@ -47,15 +46,13 @@ class PlainDataTest {
 
     private static final Path SHAPES = Path.of("src/test/resources/golden/relayed.txt");
     private static final Pattern OUTSIDE =
-            Pattern.compile(
-                    "java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
-                            + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
-                            + "|lang\\.(Thread|Process\\w*|Runtime))");
+            Pattern.compile("java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
+                    + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
+                    + "|lang\\.(Thread|Process\\w*|Runtime))");
 
-    private static final JavaClasses CODE =
-            new ClassFileImporter()
-                    .withImportOption(one -> !one.contains("test") && !one.contains("/perf/"))
-                    .importPackages("io.windlass");
+    private static final JavaClasses CODE = new ClassFileImporter()
+            .withImportOption(one -> !one.contains("test") && !one.contains("/perf/"))
+            .importPackages("io.windlass");
     private final Set<Type> seen = new HashSet<>();
     private final Set<String> wrong = new TreeSet<>();
 
@@ -79,8 +76,7 @@ class PlainDataTest {
                 .forEach(shapes::add);
         if (Boolean.getBoolean("windlass.update")) {
             // Before a release only the relay's own records are held.
-            Stream<String> held =
-                    shapes.stream().filter(line -> isRelease || line.startsWith("edge.node."));
+            Stream<String> held = shapes.stream().filter(line -> isRelease || line.startsWith("edge.node."));
             Files.write(SHAPES, Stream.concat(Stream.of(version), held).toList());
         }
         List<String> listed = Files.readAllLines(SHAPES);
@@ -100,7 +96,8 @@ class PlainDataTest {
                         .filter(JavaClass::isRecord)
                         .flatMap(type -> type.getConstructors().stream())
                         .flatMap(constructor -> constructor.getCallsFromSelf().stream())
-                        .filter(call -> OUTSIDE.matcher(call.getTargetOwner().getName()).matches())
+                        .filter(call ->
+                                OUTSIDE.matcher(call.getTargetOwner().getName()).matches())
                         .map(JavaCall::getDescription)
                         .toList());
     }
@@ -108,26 +105,21 @@ class PlainDataTest {
     private void checkAll() {
         RELAYED.forEach(type -> check(type, "the relay"));
         Stream.of("Relay$Order", "Relay$Result")
-                .forEach(
-                        name ->
-                                check(
-                                        CODE.get("io.windlass.edge.node.routing." + name).reflect(),
-                                        "the relay"));
+                .forEach(name ->
+                        check(CODE.get("io.windlass.edge.node.routing." + name).reflect(), "the relay"));
     }
 
     private static Stream<String> shapes(Class<?> type) {
         String name = type.getName().replace("io.windlass.", "");
         if (type.isEnum()) {
-            return Stream.of(type.getEnumConstants())
-                    .map(one -> name + " " + ((Enum<?>) one).name());
+            return Stream.of(type.getEnumConstants()).map(one -> name + " " + ((Enum<?>) one).name());
         }
         if (!type.isRecord()) {
             return Stream.empty();
         }
-        List<String> components =
-                Stream.of(type.getRecordComponents())
-                        .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
-                        .toList();
+        List<String> components = Stream.of(type.getRecordComponents())
+                .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
+                .toList();
         return Stream.of(name + " " + Integer.toHexString(components.hashCode()));
     }
 
@@ -163,9 +155,7 @@ class PlainDataTest {
                     .filter(ParameterizedType.class::isInstance)
                     .flatMap(one -> arguments((ParameterizedType) one))
                     .forEach(result -> check(result, type.getName()));
-        } else if (type.isInterface()
-                && type.getName().startsWith("io.windlass.")
-                && !ValueCodec.isPlain(type)) {
+        } else if (type.isInterface() && type.getName().startsWith("io.windlass.") && !ValueCodec.isPlain(type)) {
             CODE.stream()
                     .filter(one -> !one.isInterface() && one.isAssignableTo(type))
                     // No request makes a run; it travels in the channel between partitions.

@@ -10,26 +10,28 @@ import java.util.stream.Stream;
 /** Finds the sources of all modules, those of tests included. */
 final class Sources {
 
-    static final List<String> MODULES =
-            List.of(
-                    "verticles/kernel",
-                    "verticles/features",
-                    "verticles/client",
-                    "verticles/edge",
-                    "verticles/metrics",
-                    "server",
-                    "perf");
+    static final List<String> MODULES = List.of(
+            "verticles/kernel",
+            "verticles/features",
+            "verticles/client",
+            "verticles/edge",
+            "verticles/metrics",
+            "server",
+            "perf");
 
     private Sources() {}
 
     static List<Source> ofWindlass() {
         Path root = root();
-        return MODULES.stream().flatMap(module -> below(root, root.resolve(module))).toList();
+        return MODULES.stream()
+                .flatMap(module -> below(root, root.resolve(module)))
+                .toList();
     }
 
     private static Stream<Source> below(Path root, Path module) {
         try (Stream<Path> paths = Files.walk(module.resolve("src"))) {
-            List<Path> sources = paths.filter(path -> path.toString().endsWith(".java")).toList();
+            List<Path> sources =
+                    paths.filter(path -> path.toString().endsWith(".java")).toList();
             return sources.stream().map(path -> new Source(root.relativize(path), read(path)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

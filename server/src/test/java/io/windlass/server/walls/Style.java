@@ -21,6 +21,8 @@ record Style(String name, String instead, Function<List<Source>, Stream<String>>
 
     /** Every place that breaks this rule, with the advice for fixing it; empty if there is none. */
     List<String> breaches(List<Source> sources) {
-        return finder.apply(sources).map(place -> place + "  instead: " + instead).toList();
+        return finder.apply(sources)
+                .map(place -> place + "  instead: " + instead)
+                .toList();
     }
 }

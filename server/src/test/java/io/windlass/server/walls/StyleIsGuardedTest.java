@@ -23,15 +23,12 @@ class StyleIsGuardedTest {
 
     @Test
     void aWideLineIsFound() {
-        assertBroken("at most 100 columns", MAIN, "//" + "x".repeat(99));
+        assertBroken("at most 120 columns", MAIN, "//" + "x".repeat(119));
     }
 
     @Test
     void manyImportsAreFound() {
-        assertBroken(
-                "at most 20 imports in production code",
-                MAIN,
-                "import java.util.List;\n".repeat(21));
+        assertBroken("at most 20 imports in production code", MAIN, "import java.util.List;\n".repeat(21));
     }
 
     @Test
@@ -39,17 +36,14 @@ class StyleIsGuardedTest {
         String imports = "import io.windlass.features.wallet.ledger.Transfer;\n".repeat(21);
 
         assertEquals(List.of(), broken(feature("wallet/saga/Sagas", imports)));
-        assertEquals(
-                List.of("at most 20 imports in production code"),
-                broken(feature("hotel/Hotels", imports)));
+        assertEquals(List.of("at most 20 imports in production code"), broken(feature("hotel/Hotels", imports)));
     }
 
     @Test
     void aFullPackageIsFound() {
-        Source[] files =
-                IntStream.range(0, 61)
-                        .mapToObj(i -> feature("hotel/Type" + i, ""))
-                        .toArray(Source[]::new);
+        Source[] files = IntStream.range(0, 61)
+                .mapToObj(i -> feature("hotel/Type" + i, ""))
+                .toArray(Source[]::new);
 
         assertEquals(List.of("at most 60 files a package"), broken(files));
         assertEquals(List.of(), broken(Arrays.copyOf(files, 60)));
@@ -87,10 +81,7 @@ class StyleIsGuardedTest {
 
     @Test
     void aLongMethodIsFound() {
-        assertBroken(
-                "at most 60 lines a method",
-                MAIN,
-                "class A {\nvoid a() {" + "\n".repeat(60) + "}}");
+        assertBroken("at most 60 lines a method", MAIN, "class A {\nvoid a() {" + "\n".repeat(60) + "}}");
     }
 
     @Test
@@ -127,16 +118,14 @@ class StyleIsGuardedTest {
     @Test
     void aBreachNamesThePlaceAndTheReplacement() {
         Source source = new Source(MAIN, "package kernel;\nimport java.util.*;\n");
-        String breach =
-                Style.rules().stream()
-                        .flatMap(rule -> rule.breaches(List.of(source)).stream())
-                        .collect(Collectors.joining());
+        String breach = Style.rules().stream()
+                .flatMap(rule -> rule.breaches(List.of(source)).stream())
+                .collect(Collectors.joining());
         assertTrue(breach.contains("Bad.java:2  instead: one import for each name"), breach);
     }
 
     private static Source feature(String name, String text) {
-        return new Source(
-                Path.of("features/src/main/java/io/windlass/features/" + name + ".java"), text);
+        return new Source(Path.of("features/src/main/java/io/windlass/features/" + name + ".java"), text);
     }
 
     private static void assertBroken(String rule, Path path, String text) {

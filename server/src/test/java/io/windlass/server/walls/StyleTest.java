@@ -15,8 +15,7 @@ class StyleTest {
 
     @TestFactory
     Stream<DynamicTest> everyFileKeepsTheRules() {
-        return Style.rules().stream()
-                .map(rule -> DynamicTest.dynamicTest(rule.name(), () -> assertKept(rule)));
+        return Style.rules().stream().map(rule -> DynamicTest.dynamicTest(rule.name(), () -> assertKept(rule)));
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 final class TextStyle {
 
     private static final int LINES_MAX = 400;
-    private static final int COLUMNS_MAX = 100;
+    private static final int COLUMNS_MAX = 120;
     private static final int IMPORTS_MAX = 20;
 
     // Written so that this file does not break its own rules.
@@ -41,9 +41,7 @@ final class TextStyle {
                         "one import for each name",
                         source -> source.places(line -> WILDCARD.matcher(line).find())),
                 Style.ofText(
-                        "tests do not sleep",
-                        "wait for the condition, or lend the test a clock",
-                        TextStyle::sleeps));
+                        "tests do not sleep", "wait for the condition, or lend the test a clock", TextStyle::sleeps));
     }
 
     private static Stream<String> length(Source source) {
@@ -59,8 +57,7 @@ final class TextStyle {
     /** Imports within a system, the server or perf do not count. */
     private static Stream<String> imports(Source source) {
         String module = source.path().getName(0).toString();
-        String part =
-                module.equals("server") || module.equals("perf") ? module : Systems.of(source);
+        String part = module.equals("server") || module.equals("perf") ? module : Systems.of(source);
         String own = "import " + Code.ROOT + "." + part + ".";
         return source.isMain()
                 ? source.places(line -> isImport(line) && !line.startsWith(own)).skip(IMPORTS_MAX)
@@ -72,6 +69,8 @@ final class TextStyle {
     }
 
     private static Stream<String> sleeps(Source source) {
-        return source.isMain() ? Stream.empty() : source.places(line -> SLEEP.matcher(line).find());
+        return source.isMain()
+                ? Stream.empty()
+                : source.places(line -> SLEEP.matcher(line).find());
     }
 }

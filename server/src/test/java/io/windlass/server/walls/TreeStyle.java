@@ -17,11 +17,9 @@ final class TreeStyle {
 
     private static final int METHOD_LINES_MAX = 60;
 
-    private static final Pattern EMPTY_NAME =
-            Pattern.compile("Abstract.*|.*(Impl|Util|Utils|Helper|Manager)");
+    private static final Pattern EMPTY_NAME = Pattern.compile("Abstract.*|.*(Impl|Util|Utils|Helper|Manager)");
 
-    private static final Pattern WAITING =
-            Pattern.compile("\\b(nanoTime|currentTimeMillis|onSpinWait|parkNanos)\\(");
+    private static final Pattern WAITING = Pattern.compile("\\b(nanoTime|currentTimeMillis|onSpinWait|parkNanos)\\(");
 
     /** Tests whose loops follow the clock: to send load at a rate, or to block an event loop. */
     private static final Pattern PACED =
@@ -45,8 +43,7 @@ final class TreeStyle {
                         sources -> find(sources, TreeStyle::pollingLoops)));
     }
 
-    private static Stream<String> find(
-            List<Source> sources, Function<ParsedSource, Stream<String>> finder) {
+    private static Stream<String> find(List<Source> sources, Function<ParsedSource, Stream<String>> finder) {
         return ParsedSource.of(sources).stream().flatMap(finder);
     }
 

@@ -12,8 +12,7 @@ final class Walls {
     private Walls() {}
 
     static DynamicTest standing(Wall wall, JavaClasses classes) {
-        return DynamicTest.dynamicTest(
-                wall.name(), () -> assertNoBreach(wall.name(), wall.breaches(classes)));
+        return DynamicTest.dynamicTest(wall.name(), () -> assertNoBreach(wall.name(), wall.breaches(classes)));
     }
 
     static void assertNoBreach(String rule, List<String> breaches) {

@@ -33,7 +33,8 @@ class WallsAreGuardedTest {
 
     @Test
     void aBreachNamesThePlaceAndTheReplacement() {
-        String breach = new Determinism(BROKEN).walls().get(0).breaches(BROKEN_CODE).toString();
+        String breach =
+                new Determinism(BROKEN).walls().get(0).breaches(BROKEN_CODE).toString();
         assertTrue(breach.contains("Undetermined.java:"), breach);
         assertTrue(breach.contains("instead: the Moment"), breach);
     }
@@ -45,10 +46,7 @@ class WallsAreGuardedTest {
     }
 
     private static Stream<Wall> walls(String root) {
-        return Stream.of(
-                        new Layers(root).walls(),
-                        new Libraries(root).walls(),
-                        new Determinism(root).walls())
+        return Stream.of(new Layers(root).walls(), new Libraries(root).walls(), new Determinism(root).walls())
                 .flatMap(List::stream);
     }
 

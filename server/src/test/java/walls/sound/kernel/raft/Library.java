@@ -6,5 +6,4 @@ import java.util.concurrent.TimeUnit;
 import walls.sound.kernel.ports.Executor;
 
 /** The border to the consensus library. */
-public record Library(
-        RaftNode node, CompletableFuture<?> reply, TimeUnit unit, Executor executor) {}
+public record Library(RaftNode node, CompletableFuture<?> reply, TimeUnit unit, Executor executor) {}

@@ -78,8 +78,7 @@ public final class Metrics {
      * @param queries the memory for queries
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
-    public record Budgets(
-            int seriesMax, MemoryPool series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
+    public record Budgets(int seriesMax, MemoryPool series, MemoryPool queries, BooleanSupplier hasDiskRoom) {}
 
     /**
      * Creates the parts without starting them.
@@ -105,18 +104,15 @@ public final class Metrics {
         this.queries = new QueryRoom(budgets.queries(), Workers.halfOfProcessors());
         this.write = new RemoteWrite(stores, metadata);
         this.writer = vertx.createSharedWorkerExecutor("samples", 2);
-        this.retention =
-                new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
+        this.retention = new SharedRetention(log, stores, () -> nodes.isLeading() && holding.hasAll());
         this.run = new StoreRun(vertx, stores, retention::follow);
         this.onward = new RemoteOutputs(vertx, goals, holding, stores, clock);
         Context context = vertx.getOrCreateContext();
-        Scraper.Surroundings around =
-                new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
-        this.scrapes =
-                new Scrapes(
-                        around,
-                        new ScrapeClient(vertx, context, goals.egress(), isLegacy),
-                        new DnsDiscovery(vertx, goals.egress().policy()));
+        Scraper.Surroundings around = new Scraper.Surroundings(vertx, context, writer, stores, metadata, clock);
+        this.scrapes = new Scrapes(
+                around,
+                new ScrapeClient(vertx, context, goals.egress(), isLegacy),
+                new DnsDiscovery(vertx, goals.egress().policy()));
     }
 
     ClusterPeers nodes() {
@@ -162,8 +158,7 @@ public final class Metrics {
     }
 
     /** The HTTP endpoints of metrics. */
-    public List<DescribedHandler> handlers(
-            Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
+    public List<DescribedHandler> handlers(Callers callers, MemoryPool bodies, NodeAlerts alerts, String version) {
         HttpGate gate = new HttpGate(callers);
 
         int processors = Workers.halfOfProcessors();
@@ -172,17 +167,10 @@ public final class Metrics {
                                 "metrics",
                                 gate,
                                 bodies,
-                                new Workers(
-                                        vertx,
-                                        "samples-queries",
-                                        QUERIES_PER_PROCESSOR * processors)),
+                                new Workers(vertx, "samples-queries", QUERIES_PER_PROCESSOR * processors)),
                         new ApiHandler.Shared(
-                                "metrics",
-                                gate,
-                                bodies,
-                                new Workers(vertx, "samples-writes", processors)),
-                        new ApiHandler.Shared(
-                                "metrics", gate, bodies, new Workers(vertx, "samples-requests")),
+                                "metrics", gate, bodies, new Workers(vertx, "samples-writes", processors)),
+                        new ApiHandler.Shared("metrics", gate, bodies, new Workers(vertx, "samples-requests")),
                         new MetricsHandlers.Parts(
                                 write,
                                 new QueryApi(stores, metadata, queries, clock),
@@ -201,29 +189,20 @@ public final class Metrics {
      * @param topics the topics to read samples from
      */
     public Future<Void> start(String instance, Supplier<String> own, List<SampleTopic> topics) {
-        readers =
-                topics.stream().map(topic -> new TopicReader(vertx, topic, write, stores)).toList();
+        readers = topics.stream()
+                .map(topic -> new TopicReader(vertx, topic, write, stores))
+                .toList();
         Labels labels = Labels.of("job", "windlass", "instance", instance);
         Target target = Target.own(labels, OWN_INTERVAL_MILLIS);
         run.start();
         stores.whenAdded((tenant, batch) -> foundGroup(batch));
         return onward.start()
-                .onFailure(
-                        problem ->
-                                LOG.error(
-                                        "samples are not replicated to other nodes: {}",
-                                        "" + problem))
+                .onFailure(problem -> LOG.error("samples are not replicated to other nodes: {}", "" + problem))
                 .onComplete(done -> readers.forEach(reader -> reader.runWhile(holding::isHolder)))
-                .onComplete(
-                        done ->
-                                scrapes.always(
-                                        target,
-                                        (same, arrival) ->
-                                                writer.executeBlocking(
-                                                        () ->
-                                                                new Scrape.Page(
-                                                                        own.get(), "text/plain"),
-                                                        false)));
+                .onComplete(done -> scrapes.always(
+                        target,
+                        (same, arrival) ->
+                                writer.executeBlocking(() -> new Scrape.Page(own.get(), "text/plain"), false)));
     }
 
     /** Creating the group needs all nodes; a later change of the retention needs only most. */

@@ -41,8 +41,7 @@ public final class NodeAlerts implements Samples {
      *
      * @param outside to other programs and to the systems of the node
      */
-    public NodeAlerts(
-            Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
+    public NodeAlerts(Vertx vertx, Metrics metrics, Entries entries, Outside outside, NotifierSettings ways) {
         this.vertx = vertx;
         this.samples = new RuleSamples(metrics.stores());
         this.metrics = metrics;

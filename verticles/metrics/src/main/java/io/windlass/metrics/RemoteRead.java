@@ -81,17 +81,16 @@ public final class RemoteRead {
     }
 
     /** The request for the series of some metrics that have these {@link #own} labels. */
-    public byte[] request(
-            Collection<String> metrics, Set<String> own, long fromMillis, long toMillis) {
+    public byte[] request(Collection<String> metrics, Set<String> own, long fromMillis, long toMillis) {
         ProtobufBuffer query = new ProtobufBuffer();
         query.put(Fields.tag(1, Fields.VARINT)).varint(fromMillis);
         query.put(Fields.tag(2, Fields.VARINT)).varint(toMillis);
         selector.forEach(one -> match(query, one.name(), one.kind().sign(), one.value()));
-        external.forEach(
-                (name, value) -> match(query, name, own.contains(name) ? "=" : "!=", value));
+        external.forEach((name, value) -> match(query, name, own.contains(name) ? "=" : "!=", value));
         String names = metrics.stream().map(RemoteRead::quoted).collect(Collectors.joining("|"));
         match(query, Labels.METRIC, "=~", names);
-        return Snappy.compress(new ProtobufBuffer().field(FIRST, query.toBytes()).toBytes());
+        return Snappy.compress(
+                new ProtobufBuffer().field(FIRST, query.toBytes()).toBytes());
     }
 
     /** Prometheus reads an equality with an external label as the absence of that label. */
@@ -133,27 +132,19 @@ public final class RemoteRead {
         Map<String, String> all = new LinkedHashMap<>();
         series.each(1, label -> all.put(label.text(1), label.text(2)));
         all.entrySet()
-                .removeIf(
-                        one ->
-                                !own.contains(one.getKey())
-                                        && one.getValue().equals(external.get(one.getKey())));
+                .removeIf(one -> !own.contains(one.getKey()) && one.getValue().equals(external.get(one.getKey())));
         String metric = all.getOrDefault(Labels.METRIC, "");
         // A recording rule passes on the buckets of the scrapes.
         boolean isRecorded = !types.isEmpty() && metric.contains(":");
         Exposition.normalize(
-                isRecorded
-                        ? "histogram"
-                        : types.getOrDefault(metric.replaceFirst("_bucket$", ""), ""),
-                all);
+                isRecorded ? "histogram" : types.getOrDefault(metric.replaceFirst("_bucket$", ""), ""), all);
         ProtobufBuffer labels = new ProtobufBuffer();
-        all.forEach(
-                (name, value) ->
-                        labels.field(
-                                FIRST,
-                                new ProtobufBuffer()
-                                        .field(FIRST, name)
-                                        .field(Fields.tag(2, Fields.BYTES), value)
-                                        .toBytes()));
+        all.forEach((name, value) -> labels.field(
+                FIRST,
+                new ProtobufBuffer()
+                        .field(FIRST, name)
+                        .field(Fields.tag(2, Fields.BYTES), value)
+                        .toBytes()));
         return labels.toBytes();
     }
 

@@ -32,16 +32,15 @@ record RuleSamples(SampleStores stores) {
                 store.checkRoom();
                 SampleBatch batch = store.batch();
                 List<String> faults = new ArrayList<>();
-                samples.forEach(
-                        (labels, value) -> {
-                            try {
-                                batch.series(labels);
-                                batch.add(time, value);
-                            } catch (WireException malformed) {
-                                batch.refuse();
-                                faults.add(malformed.getMessage());
-                            }
-                        });
+                samples.forEach((labels, value) -> {
+                    try {
+                        batch.series(labels);
+                        batch.add(time, value);
+                    } catch (WireException malformed) {
+                        batch.refuse();
+                        faults.add(malformed.getMessage());
+                    }
+                });
                 if (store.add(batch).refused() > 0) {
                     throw QueryException.execution(
                             faults.isEmpty() ? store.cardinality().refusal() : faults.get(0));

@@ -53,8 +53,8 @@ public final class SampleCopy {
     }
 
     /** False if a file came or went meanwhile. */
-    private static boolean openAll(
-            ReadableDisk disk, String directory, Map<String, DiskReader> open) throws IOException {
+    private static boolean openAll(ReadableDisk disk, String directory, Map<String, DiskReader> open)
+            throws IOException {
         List<String> names = names(disk, directory);
         try {
             // Blocks and logs begin with a digit, so the series are opened after their samples.

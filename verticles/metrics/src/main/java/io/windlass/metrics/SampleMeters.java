@@ -36,20 +36,14 @@ final class SampleMeters {
                 one -> one.cardinality().ended());
         gauge("windlass.samples.head", "Samples in memory", SampleStore::samplesInMemory);
         gauge("windlass.samples.bytes", "Size of the sample files in bytes", SampleStore::bytes);
-        gauge(
-                "windlass.samples.damaged.blocks",
-                "Corrupt blocks of samples",
-                SampleStore::damagedBlocks);
+        gauge("windlass.samples.damaged.blocks", "Corrupt blocks of samples", SampleStore::damagedBlocks);
         FunctionCounter.builder("windlass.samples.written", write, RemoteWrite::stored)
                 .description("Samples stored from remote_write and topics")
                 .register(registry);
         FunctionCounter.builder("windlass.samples.refused", write, RemoteWrite::refused)
                 .description("Samples refused from remote_write and topics")
                 .register(registry);
-        FunctionCounter.builder(
-                        "windlass.samples.of.refused.series",
-                        stores.room(),
-                        SampleRoom::refusedSamples)
+        FunctionCounter.builder("windlass.samples.of.refused.series", stores.room(), SampleRoom::refusedSamples)
                 .description("Samples from any source whose series was malformed or beyond a limit")
                 .register(registry);
         forwarding.ifPresent(this::register);

@@ -18,18 +18,16 @@ public final class Asker {
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Executor later =
-            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
 
     /** Blocks until a node accepts the request; returns that time in monotonic nanoseconds. */
     public long accepted(String method, List<URI> addresses, String json) {
         CompletableFuture<Long> accepted = new CompletableFuture<>();
         for (URI address : addresses) {
-            HttpRequest request =
-                    HttpRequest.newBuilder(address)
-                            .header("Content-Type", "application/json")
-                            .method(method, HttpRequest.BodyPublishers.ofString(json))
-                            .build();
+            HttpRequest request = HttpRequest.newBuilder(address)
+                    .header("Content-Type", "application/json")
+                    .method(method, HttpRequest.BodyPublishers.ofString(json))
+                    .build();
             ask(request, accepted);
         }
         try {
@@ -42,14 +40,12 @@ public final class Asker {
     /** Sends a request and counts its result, whatever it is. */
     @SuppressWarnings("FutureReturnValueIgnored")
     private void ask(HttpRequest request, CompletableFuture<Long> accepted) {
-        client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                .whenComplete(
-                        (answer, trouble) -> {
-                            if (trouble == null && answer.statusCode() / 100 == 2) {
-                                accepted.complete(System.nanoTime());
-                            } else if (!accepted.isDone()) {
-                                later.execute(() -> ask(request, accepted));
-                            }
-                        });
+        client.sendAsync(request, HttpResponse.BodyHandlers.discarding()).whenComplete((answer, trouble) -> {
+            if (trouble == null && answer.statusCode() / 100 == 2) {
+                accepted.complete(System.nanoTime());
+            } else if (!accepted.isDone()) {
+                later.execute(() -> ask(request, accepted));
+            }
+        });
     }
 }

@@ -8,8 +8,7 @@ import java.util.function.LongFunction;
 public final class BatchScript implements Script {
     static final String PATH = "/v1/transfers/batch";
 
-    private static final byte[] ITEM_STATUS =
-            "\"http_status\":".getBytes(StandardCharsets.ISO_8859_1);
+    private static final byte[] ITEM_STATUS = "\"http_status\":".getBytes(StandardCharsets.ISO_8859_1);
     private static final int STATUS_DIGITS = 3;
 
     private final LongFunction<String> transfers;
@@ -47,8 +46,7 @@ public final class BatchScript implements Script {
         for (int i = from; i + ITEM_STATUS.length + STATUS_DIGITS <= to; i++) {
             if (bytes[i] == '"' && isItemStatus(bytes, i)) {
                 i += ITEM_STATUS.length;
-                tally.count(
-                        (bytes[i] - '0') * 100 + (bytes[i + 1] - '0') * 10 + bytes[i + 2] - '0');
+                tally.count((bytes[i] - '0') * 100 + (bytes[i + 1] - '0') * 10 + bytes[i + 2] - '0');
             }
         }
     }

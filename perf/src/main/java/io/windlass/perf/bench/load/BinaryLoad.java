@@ -39,8 +39,7 @@ public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
      * Opens the connections and resolves the account handles; blocks. {@code inFlight} limits the
      * concurrent requests per connection.
      */
-    public void connect(
-            ClientOptions target, int connections, int inFlight, List<String> customers) {
+    public void connect(ClientOptions target, int connections, int inFlight, List<String> customers) {
         clients.connect(
                 target,
                 connections,
@@ -97,17 +96,16 @@ public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
         pairs.next();
         ids.next();
         client.transfer(ids.uuid(), accounts[pairs.from()], accounts[pairs.to()], SMALL)
-                .onComplete(
-                        result -> {
-                            if (result.failed()) {
-                                drive.tally().fail(1);
-                                drive.free(client);
-                                return;
-                            }
-                            if (drive.answered(due)) {
-                                clients.count(result.result().code());
-                            }
-                            drive.freeAtOnce(client);
-                        });
+                .onComplete(result -> {
+                    if (result.failed()) {
+                        drive.tally().fail(1);
+                        drive.free(client);
+                        return;
+                    }
+                    if (drive.answered(due)) {
+                        clients.count(result.result().code());
+                    }
+                    drive.freeAtOnce(client);
+                });
     }
 }

@@ -36,21 +36,15 @@ final class Clients implements AutoCloseable {
      * Opens the connections, then fetches the data that the load needs. {@code inFlight} limits the
      * concurrent requests per connection.
      */
-    void connect(
-            ClientOptions target,
-            int connections,
-            int inFlight,
-            Function<Client, Future<?>> question) {
+    void connect(ClientOptions target, int connections, int inFlight, Function<Client, Future<?>> question) {
         ClientOptions options = target.withAgent("windlass-bench");
-        Waits.on(
-                drive.onLoop(
-                        () -> {
-                            Future<?> connected = Future.succeededFuture();
-                            for (int i = 0; i < connections; i++) {
-                                connected = connected.compose(one -> connectOne(options, inFlight));
-                            }
-                            return connected.compose(done -> question.apply(all.get(0)));
-                        }));
+        Waits.on(drive.onLoop(() -> {
+            Future<?> connected = Future.succeededFuture();
+            for (int i = 0; i < connections; i++) {
+                connected = connected.compose(one -> connectOne(options, inFlight));
+            }
+            return connected.compose(done -> question.apply(all.get(0)));
+        }));
     }
 
     /** Runs for {@code nanos}, then waits for the outstanding answers. */
@@ -86,14 +80,12 @@ final class Clients implements AutoCloseable {
     }
 
     private Future<Client> connectOne(ClientOptions options, int inFlight) {
-        return Client.connect(vertx, options)
-                .onSuccess(
-                        client -> {
-                            all.add(client);
-                            for (int i = 0; i < inFlight; i++) {
-                                drive.add(client);
-                            }
-                        });
+        return Client.connect(vertx, options).onSuccess(client -> {
+            all.add(client);
+            for (int i = 0; i < inFlight; i++) {
+                drive.add(client);
+            }
+        });
     }
 
     /** A frame in flight. */

@@ -24,8 +24,7 @@ public record Crossing(double share, String strategy) {
     double shareOf(int partitions) {
         if (share > 0 && partitions < 2) {
             throw new BenchException(
-                    "--cross needs several partitions: start the --target with"
-                            + " --set groups.money.partitions=4");
+                    "--cross needs several partitions: start the --target with" + " --set groups.money.partitions=4");
         }
         return share;
     }

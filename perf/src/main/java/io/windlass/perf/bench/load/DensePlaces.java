@@ -27,27 +27,16 @@ public final class DensePlaces {
         }
         Coordinates[] places = new Coordinates[count];
         for (int i = 0; i < count; i++) {
-            double[] place =
-                    random.nextDouble() < SHARE
-                            ? near(
-                                    middles[random.nextInt(middles.length)],
-                                    NEIGHBOURHOOD_KM,
-                                    random)
-                            : new double[] {
-                                (random.nextDouble() - 0.5) * CITY_KM,
-                                (random.nextDouble() - 0.5) * CITY_KM
-                            };
-            places[i] =
-                    Coordinates.ofDegrees(
-                            LATITUDE + place[1] / KM_PER_DEGREE,
-                            LONGITUDE + place[0] / KM_PER_DEGREE_EAST);
+            double[] place = random.nextDouble() < SHARE
+                    ? near(middles[random.nextInt(middles.length)], NEIGHBOURHOOD_KM, random)
+                    : new double[] {(random.nextDouble() - 0.5) * CITY_KM, (random.nextDouble() - 0.5) * CITY_KM};
+            places[i] = Coordinates.ofDegrees(
+                    LATITUDE + place[1] / KM_PER_DEGREE, LONGITUDE + place[0] / KM_PER_DEGREE_EAST);
         }
         return places;
     }
 
     private static double[] near(double[] middle, double spread, Random random) {
-        return new double[] {
-            middle[0] + random.nextGaussian() * spread, middle[1] + random.nextGaussian() * spread
-        };
+        return new double[] {middle[0] + random.nextGaussian() * spread, middle[1] + random.nextGaussian() * spread};
     }
 }

@@ -35,13 +35,7 @@ final class Drive<L> {
     }
 
     /** One period of load. */
-    private record Run<L>(
-            Sender<L> sender,
-            RequestRate pace,
-            Tally tally,
-            long begin,
-            long end,
-            Promise<Void> done) {}
+    private record Run<L>(Sender<L> sender, RequestRate pace, Tally tally, long begin, long end, Promise<Void> done) {}
 
     Drive(Context context) {
         this.context = context;
@@ -57,15 +51,13 @@ final class Drive<L> {
         Tally tally = new Tally();
         long begin = System.nanoTime();
         AtomicBoolean over = new AtomicBoolean();
-        Future<Void> done =
-                onLoop(
-                        () -> {
-                            Promise<Void> promise = Promise.promise();
-                            current = new Run<>(sender, pace, tally, begin, begin + nanos, promise);
-                            sent = 0;
-                            pump();
-                            return promise.future();
-                        });
+        Future<Void> done = onLoop(() -> {
+            Promise<Void> promise = Promise.promise();
+            current = new Run<>(sender, pace, tally, begin, begin + nanos, promise);
+            sent = 0;
+            pump();
+            return promise.future();
+        });
         done.onComplete(ended -> over.set(true));
         if (pace.isOpen()) {
             long until = begin + nanos + DRAIN_NANOS;
@@ -143,8 +135,7 @@ final class Drive<L> {
         }
         boolean over = System.nanoTime() > current.end() || !current.sender().hasNext();
         boolean owes =
-                current.pace().isOpen()
-                        && current.begin() + current.pace().dueNanos(sent) <= current.end();
+                current.pace().isOpen() && current.begin() + current.pace().dueNanos(sent) <= current.end();
         if (over && !(owes && System.nanoTime() < current.end() + DRAIN_NANOS)) {
             current.done().tryComplete();
         }

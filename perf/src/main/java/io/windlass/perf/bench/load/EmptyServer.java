@@ -28,19 +28,11 @@ public final class EmptyServer {
     public static void main(String[] arguments) {
         int loops = Runtime.getRuntime().availableProcessors();
         Vertx vertx =
-                Vertx.vertx(
-                        new VertxOptions()
-                                .setPreferNativeTransport(true)
-                                .setEventLoopPoolSize(loops));
+                Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(loops));
         HttpServerOptions options =
-                new HttpServerOptions()
-                        .setHost("127.0.0.1")
-                        .setPort(freePort())
-                        .setTcpNoDelay(true);
+                new HttpServerOptions().setHost("127.0.0.1").setPort(freePort()).setTcpNoDelay(true);
         try {
-            Waits.on(
-                    vertx.deployVerticle(
-                            () -> new Empty(options), new DeploymentOptions().setInstances(loops)));
+            Waits.on(vertx.deployVerticle(() -> new Empty(options), new DeploymentOptions().setInstances(loops)));
         } catch (BenchException e) {
             System.err.println(e.getMessage());
             System.exit(1);
@@ -69,18 +61,19 @@ public final class EmptyServer {
 
         @Override
         public Future<?> start() {
-            return vertx.createHttpServer(options).requestHandler(EmptyServer::serve).listen();
+            return vertx.createHttpServer(options)
+                    .requestHandler(EmptyServer::serve)
+                    .listen();
         }
     }
 
     private static void serve(HttpServerRequest request) {
-        request.bodyHandler(
-                body -> {
-                    Read<Map<String, Object>> read = JsonReader.read(body.getBytes());
-                    request.response()
-                            .setStatusCode(read instanceof Read.Bad<?> ? 400 : 200)
-                            .putHeader("content-type", "application/json")
-                            .end(ANSWER);
-                });
+        request.bodyHandler(body -> {
+            Read<Map<String, Object>> read = JsonReader.read(body.getBytes());
+            request.response()
+                    .setStatusCode(read instanceof Read.Bad<?> ? 400 : 200)
+                    .putHeader("content-type", "application/json")
+                    .end(ANSWER);
+        });
     }
 }

@@ -17,8 +17,7 @@ public final class Funding {
     private Funding() {}
 
     /** Blocks until done, or throws; a million accounts take half a minute. */
-    public static void run(
-            Vertx vertx, SocketAddress node, BenchAccounts accounts, JsonTransfers transfers) {
+    public static void run(Vertx vertx, SocketAddress node, BenchAccounts accounts, JsonTransfers transfers) {
         LongFunction<String> funding = number -> transfers.funding((int) number);
         Tally opening;
         try (Load load = Load.connect(vertx, node, CONNECTIONS, IN_FLIGHT)) {

@@ -11,7 +11,6 @@ public final class Generator {
     private Generator() {}
 
     public static Vertx vertx() {
-        return Vertx.vertx(
-                new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
+        return Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
     }
 }

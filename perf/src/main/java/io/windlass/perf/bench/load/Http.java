@@ -9,15 +9,14 @@ public final class Http {
 
     /** A request with a JSON body. */
     public static Buffer request(String method, String path, String json) {
-        String request =
-                method
-                        + ' '
-                        + path
-                        + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
-                        + "Content-Length: "
-                        + json.length()
-                        + "\r\n\r\n"
-                        + json;
+        String request = method
+                + ' '
+                + path
+                + " HTTP/1.1\r\nHost: bench\r\nContent-Type: application/json\r\n"
+                + "Content-Length: "
+                + json.length()
+                + "\r\n\r\n"
+                + json;
         return Buffer.buffer(request.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

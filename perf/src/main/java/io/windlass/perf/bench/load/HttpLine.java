@@ -93,8 +93,7 @@ final class HttpLine {
                     return 0;
                 }
                 int status = number(bytes, from + STATUS_AT);
-                receiver.answered(
-                        this, starts.remove(), status, new Span(bytes, body, body + length));
+                receiver.answered(this, starts.remove(), status, new Span(bytes, body, body + length));
                 return body + length;
             }
             if (isLength(bytes, line)) {

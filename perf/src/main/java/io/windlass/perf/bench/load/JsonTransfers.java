@@ -18,8 +18,7 @@ public final class JsonTransfers {
         this.accounts = accounts;
         this.pairs = pairs;
         this.ids = ids;
-        this.rest =
-                strategy.equals(Crossing.SAGA) ? "\"}" : "\",\"strategy\":\"" + strategy + "\"}";
+        this.rest = strategy.equals(Crossing.SAGA) ? "\"}" : "\",\"strategy\":\"" + strategy + "\"}";
     }
 
     /** A small transfer between two customers. */

@@ -24,8 +24,7 @@ public final class LagReader implements AutoCloseable {
     /** Starts polling. */
     public LagReader(Subject subject) {
         this.subject = subject;
-        this.reading =
-                thread.scheduleAtFixedRate(this::read, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        this.reading = thread.scheduleAtFixedRate(this::read, 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Takes a final reading and returns all readings. */

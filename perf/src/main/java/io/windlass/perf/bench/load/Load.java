@@ -37,30 +37,27 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
 
     /** Runs a script for {@code nanos}, then waits for the outstanding answers. */
     public Tally run(Script next, RequestRate pace, long nanos) {
-        Drive.Sender<HttpLine> sender =
-                new Drive.Sender<>() {
-                    @Override
-                    public boolean hasNext() {
-                        return next.hasNext();
-                    }
+        Drive.Sender<HttpLine> sender = new Drive.Sender<>() {
+            @Override
+            public boolean hasNext() {
+                return next.hasNext();
+            }
 
-                    @Override
-                    public void send(HttpLine line, long due) {
-                        script = next;
-                        line.send(next.next(), due);
-                    }
-                };
+            @Override
+            public void send(HttpLine line, long due) {
+                script = next;
+                line.send(next.next(), due);
+            }
+        };
         return drive.run(sender, pace, nanos);
     }
 
     @Override
     public void close() {
-        Waits.on(
-                drive.onLoop(
-                        () -> {
-                            lines.forEach(HttpLine::close);
-                            return Future.succeededFuture();
-                        }));
+        Waits.on(drive.onLoop(() -> {
+            lines.forEach(HttpLine::close);
+            return Future.succeededFuture();
+        }));
     }
 
     @Override
@@ -79,16 +76,13 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
     private Future<Void> connectAll(SocketAddress target, int connections, int inFlight) {
         List<Future<?>> connecting = new ArrayList<>();
         for (int i = 0; i < connections; i++) {
-            connecting.add(
-                    client.connect(target)
-                            .onSuccess(
-                                    socket -> {
-                                        HttpLine line = new HttpLine(socket, this);
-                                        lines.add(line);
-                                        for (int k = 0; k < inFlight; k++) {
-                                            drive.add(line);
-                                        }
-                                    }));
+            connecting.add(client.connect(target).onSuccess(socket -> {
+                HttpLine line = new HttpLine(socket, this);
+                lines.add(line);
+                for (int k = 0; k < inFlight; k++) {
+                    drive.add(line);
+                }
+            }));
         }
         return Future.all(connecting).mapEmpty();
     }

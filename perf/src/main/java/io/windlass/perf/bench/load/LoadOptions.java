@@ -4,10 +4,7 @@ import picocli.CommandLine.Option;
 
 /** The options that every load takes. */
 public final class LoadOptions {
-    @Option(
-            names = "--connections",
-            paramLabel = "N",
-            description = "connections (${DEFAULT-VALUE})")
+    @Option(names = "--connections", paramLabel = "N", description = "connections (${DEFAULT-VALUE})")
     public int connections = 64;
 
     @Option(
@@ -19,26 +16,20 @@ public final class LoadOptions {
     @Option(
             names = "--rate",
             paramLabel = "N|max",
-            description =
-                    "transfers a second, sent when due whether or not earlier ones are answered;"
-                            + " max: the next when the last is answered (${DEFAULT-VALUE})")
+            description = "transfers a second, sent when due whether or not earlier ones are answered;"
+                    + " max: the next when the last is answered (${DEFAULT-VALUE})")
     public String rate = "max";
 
     @Option(names = "--seconds", paramLabel = "N", description = "measured time (${DEFAULT-VALUE})")
     public int seconds = 10;
 
-    @Option(
-            names = "--warmup",
-            paramLabel = "N",
-            description = "seconds of the same load before it (${DEFAULT-VALUE})")
+    @Option(names = "--warmup", paramLabel = "N", description = "seconds of the same load before it (${DEFAULT-VALUE})")
     public int warmup = 8;
 
     @Option(
             names = "--seen",
             paramLabel = "N",
-            description =
-                    "and the same load goes on before it until so many were accepted"
-                            + " (${DEFAULT-VALUE})")
+            description = "and the same load goes on before it until so many were accepted" + " (${DEFAULT-VALUE})")
     public long seen;
 
     /** Whether requests follow a fixed rate. */

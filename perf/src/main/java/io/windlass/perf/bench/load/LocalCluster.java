@@ -78,9 +78,12 @@ public final class LocalCluster implements AutoCloseable {
 
     private int leader(int node) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(address(node, "/v1/info")).build();
-            String body = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            JsonObject partition = new JsonObject(body).getJsonArray("partitions").getJsonObject(0);
+            HttpRequest request =
+                    HttpRequest.newBuilder(address(node, "/v1/info")).build();
+            String body =
+                    client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            JsonObject partition =
+                    new JsonObject(body).getJsonArray("partitions").getJsonObject(0);
             return Integer.parseInt(partition.getString("leader", "0"));
         } catch (IOException | InterruptedException e) {
             throw new BenchException("node " + node + " does not answer", e);
@@ -90,7 +93,8 @@ public final class LocalCluster implements AutoCloseable {
     /** Sends SIGKILL and returns at once, since the outage is timed from this moment. */
     public void kill(int node) {
         try {
-            long pid = Long.parseLong(Files.readString(directory.resolve(node + ".pid")).strip());
+            long pid = Long.parseLong(
+                    Files.readString(directory.resolve(node + ".pid")).strip());
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
         } catch (IOException e) {
             throw new BenchException("node " + node + " was never started", e);

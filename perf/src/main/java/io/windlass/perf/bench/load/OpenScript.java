@@ -31,9 +31,6 @@ public final class OpenScript implements Script {
     }
 
     private static Buffer open(String account, String kind) {
-        return Http.request(
-                "PUT",
-                "/v1/accounts/" + account,
-                "{\"currency\":\"USD\",\"kind\":\"" + kind + "\"}");
+        return Http.request("PUT", "/v1/accounts/" + account, "{\"currency\":\"USD\",\"kind\":\"" + kind + "\"}");
     }
 }

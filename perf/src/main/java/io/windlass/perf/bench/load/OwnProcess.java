@@ -31,11 +31,7 @@ public final class OwnProcess implements AutoCloseable {
     public static OwnProcess node(Path directory, List<String> options, String... settings) {
         List<String> arguments = new ArrayList<>();
         List<String> own =
-                List.of(
-                        "http.host=127.0.0.1",
-                        "http.port=0",
-                        "binary.port=0",
-                        "data.dir=" + directory.resolve("data"));
+                List.of("http.host=127.0.0.1", "http.port=0", "binary.port=0", "data.dir=" + directory.resolve("data"));
         Stream.concat(own.stream(), Stream.of(settings))
                 .forEach(setting -> arguments.addAll(List.of("--set", setting)));
         List<String> all = new ArrayList<>(options("jvm-node.options"));
@@ -52,17 +48,14 @@ public final class OwnProcess implements AutoCloseable {
     }
 
     /** Starts a main class and waits for its line {@code ready http://host:port}. */
-    public static OwnProcess start(
-            Path log, List<String> own, String main, List<String> arguments) {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(System.getProperty("windlass.node.options", "").split(" ", -1)));
+    public static OwnProcess start(Path log, List<String> own, String main, List<String> arguments) {
+        List<String> all = new ArrayList<>(
+                List.of(System.getProperty("windlass.node.options", "").split(" ", -1)));
         all.removeIf(String::isEmpty);
         all.addAll(own);
         try {
-            ProcessBuilder builder =
-                    new ProcessBuilder(command(all, main, arguments))
-                            .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            ProcessBuilder builder = new ProcessBuilder(command(all, main, arguments))
+                    .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
             Optional<ServerProcess> process = ServerProcess.start(builder);
             if (process.isEmpty()) {
                 throw new BenchException("the server did not start:\n" + Files.readString(log));

@@ -30,19 +30,18 @@ public final class OwnRedis implements AutoCloseable {
     public OwnRedis(Path directory) {
         try {
             int port = freePort();
-            process =
-                    new ProcessBuilder(
-                                    "redis-server",
-                                    "--bind",
-                                    "127.0.0.1",
-                                    "--port",
-                                    Integer.toString(port),
-                                    "--save",
-                                    "",
-                                    "--dir",
-                                    directory.toString())
-                            .redirectOutput(directory.resolve("redis.log").toFile())
-                            .start();
+            process = new ProcessBuilder(
+                            "redis-server",
+                            "--bind",
+                            "127.0.0.1",
+                            "--port",
+                            Integer.toString(port),
+                            "--save",
+                            "",
+                            "--dir",
+                            directory.toString())
+                    .redirectOutput(directory.resolve("redis.log").toFile())
+                    .start();
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             socket = connect(port);
             in = new BufferedInputStream(socket.getInputStream());

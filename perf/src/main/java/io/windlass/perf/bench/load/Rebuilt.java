@@ -21,10 +21,9 @@ public record Rebuilt(Map<String, String> values) {
         List<String> arguments = List.of("replay", "--data", data.toString());
         List<String> command = OwnProcess.command(options, Verbs.class.getName(), arguments);
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectError(ProcessBuilder.Redirect.INHERIT)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
             byte[] output = process.getInputStream().readAllBytes();
             Map<String, String> values = new HashMap<>();
             for (String pair : new String(output, StandardCharsets.UTF_8).split("\\s+", -1)) {
@@ -45,9 +44,7 @@ public record Rebuilt(Map<String, String> values) {
     public void addTo(Figures figures) {
         figures.number("rebuilt_per_s", number("events_per_s"))
                 .number("rebuilt_s", number("seconds"))
-                .number(
-                        "rebuilt_cpu_s_per_million",
-                        number("cpu_seconds") * MILLION / number("events"));
+                .number("rebuilt_cpu_s_per_million", number("cpu_seconds") * MILLION / number("events"));
     }
 
     private double number(String key) {

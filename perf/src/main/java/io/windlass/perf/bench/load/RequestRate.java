@@ -12,9 +12,7 @@ public record RequestRate(double perSecond) {
 
     /** Parses {@code --rate}: {@code max} or operations per second. */
     public static RequestRate of(String rate, int operationsPerRequest) {
-        return rate.equals("max")
-                ? MAX
-                : new RequestRate(Double.parseDouble(rate) / operationsPerRequest);
+        return rate.equals("max") ? MAX : new RequestRate(Double.parseDouble(rate) / operationsPerRequest);
     }
 
     boolean isOpen() {

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
  */
 public final class SafepointLog {
     private static final String NAME = "safepoints.log";
-    private static final Pattern LINE =
-            Pattern.compile("\\[(\\d+)ms\\] Safepoint \"([^\"]+)\".* Total: +(\\d+) ns.*");
+    private static final Pattern LINE = Pattern.compile("\\[(\\d+)ms\\] Safepoint \"([^\"]+)\".* Total: +(\\d+) ns.*");
 
     private SafepointLog() {}
 
@@ -36,8 +35,7 @@ public final class SafepointLog {
     /** The options that make a JVM write this log into {@code directory}, asynchronously. */
     static List<String> options(Path directory) {
         return List.of(
-                "-Xlog:async",
-                "-Xlog:safepoint=info:file=" + directory.resolve(NAME) + ":timemillis:filecount=0");
+                "-Xlog:async", "-Xlog:safepoint=info:file=" + directory.resolve(NAME) + ":timemillis:filecount=0");
     }
 
     /** The safepoints so far; none if there is no log. */
@@ -52,11 +50,7 @@ public final class SafepointLog {
     private static Optional<Stop> stop(String line) {
         Matcher parts = LINE.matcher(line);
         return parts.matches()
-                ? Optional.of(
-                        new Stop(
-                                Long.parseLong(parts.group(1)),
-                                Long.parseLong(parts.group(3)),
-                                parts.group(2)))
+                ? Optional.of(new Stop(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(3)), parts.group(2)))
                 : Optional.empty();
     }
 }

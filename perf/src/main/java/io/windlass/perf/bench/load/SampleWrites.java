@@ -33,7 +33,9 @@ public final class SampleWrites {
     /** The series {@code first} to {@code first + count - 1} of a metric, spread over 100 hosts. */
     public SampleWrites(String metric, int first, int count) {
         this(
-                IntStream.range(first, first + count).mapToObj(i -> labels(metric, i)).toList(),
+                IntStream.range(first, first + count)
+                        .mapToObj(i -> labels(metric, i))
+                        .toList(),
                 first);
     }
 
@@ -45,15 +47,7 @@ public final class SampleWrites {
     }
 
     private static Labels labels(String metric, int i) {
-        return Labels.of(
-                Labels.METRIC,
-                metric,
-                "host",
-                "host-" + i % HOSTS,
-                "job",
-                "node",
-                "series",
-                "s" + i);
+        return Labels.of(Labels.METRIC, metric, "host", "host-" + i % HOSTS, "job", "node", "series", "s" + i);
     }
 
     /** A compressed request with the next sample of each series. */
@@ -64,8 +58,9 @@ public final class SampleWrites {
     /** A compressed request with the next {@code count} samples of each series. */
     public byte[] next(long firstMillis, int count) {
         int samplesBytes = count * (2 + SAMPLE_BYTES);
-        int bytesMax =
-                labels.stream().mapToInt(key -> key.length + SAMPLE_BYTES + samplesBytes).sum();
+        int bytesMax = labels.stream()
+                .mapToInt(key -> key.length + SAMPLE_BYTES + samplesBytes)
+                .sum();
         ByteBuffer out = ByteBuffer.allocate(bytesMax).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = 0; i < labels.size(); i++) {
             varint(out.put((byte) FIELD_1), labels.get(i).length + samplesBytes);

@@ -26,8 +26,7 @@ public final class Scratch implements AutoCloseable {
                 Path parent = Path.of(place).toAbsolutePath();
                 if (Files.isWritable(parent)
                         && !NOT_A_DISK.contains(Files.getFileStore(parent).type())) {
-                    Scratch made =
-                            new Scratch(Files.createTempDirectory(parent, "windlass-bench-"));
+                    Scratch made = new Scratch(Files.createTempDirectory(parent, "windlass-bench-"));
                     Runtime.getRuntime().addShutdownHook(new Thread(made::close));
                     return made;
                 }

@@ -60,8 +60,7 @@ public final class Storm implements AutoCloseable {
      */
     public record Plan(double perSecond, long nanos, long deadlineNanos, boolean hasRetries) {}
 
-    private record Run(
-            Plan plan, Supplier<String> bodies, StormTally tally, Returns returns, long begin) {
+    private record Run(Plan plan, Supplier<String> bodies, StormTally tally, Returns returns, long begin) {
         long end() {
             return begin + plan.nanos();
         }
@@ -138,30 +137,26 @@ public final class Storm implements AutoCloseable {
     public StormTally run(Plan plan, Supplier<String> bodies) {
         StormTally tally = new StormTally();
         AtomicBoolean over = new AtomicBoolean();
-        Waits.on(
-                onLoop(
-                        () -> {
-                            long begin = System.nanoTime();
-                            Returns returns = new Returns(TRIES, begin);
-                            current = new Run(plan, bodies, tally, returns, begin);
-                            arrivals = 0;
-                            sent.clear();
-                            retries.clear();
-                            return Future.succeededFuture();
-                        }));
+        Waits.on(onLoop(() -> {
+            long begin = System.nanoTime();
+            Returns returns = new Returns(TRIES, begin);
+            current = new Run(plan, bodies, tally, returns, begin);
+            arrivals = 0;
+            sent.clear();
+            retries.clear();
+            return Future.succeededFuture();
+        }));
         Ticks.every(context, () -> over.set(!pump()), over::get);
         return tally;
     }
 
     @Override
     public void close() {
-        Waits.on(
-                onLoop(
-                        () -> {
-                            isClosed = true;
-                            List.copyOf(slots).forEach(slot -> slot.line.close());
-                            return Future.succeededFuture();
-                        }));
+        Waits.on(onLoop(() -> {
+            isClosed = true;
+            List.copyOf(slots).forEach(slot -> slot.line.close());
+            return Future.succeededFuture();
+        }));
     }
 
     private <T> Future<T> onLoop(Supplier<Future<T>> action) {

@@ -14,12 +14,7 @@ public final class Stretch {
     private final double clientSeconds;
     private final Optional<Double> serverSeconds;
 
-    private Stretch(
-            LoadOptions options,
-            long seen,
-            Tally tally,
-            double clientSeconds,
-            Optional<Double> serverSeconds) {
+    private Stretch(LoadOptions options, long seen, Tally tally, double clientSeconds, Optional<Double> serverSeconds) {
         this.options = options;
         this.seen = seen;
         this.tally = tally;
@@ -29,10 +24,7 @@ public final class Stretch {
 
     /** Warms up, then measures. */
     public static Stretch run(
-            Course course,
-            LoadOptions options,
-            int operationsPerRequest,
-            Supplier<Optional<Double>> serverCpu) {
+            Course course, LoadOptions options, int operationsPerRequest, Supplier<Optional<Double>> serverCpu) {
         RequestRate pace = RequestRate.of(options.rate, operationsPerRequest);
         long seen = WarmUp.run(course, pace, options);
         long self = ProcessHandle.current().pid();
@@ -67,7 +59,6 @@ public final class Stretch {
     }
 
     private String perMillion(double seconds) {
-        return String.format(
-                java.util.Locale.ROOT, "%.2f", seconds / Math.max(1, tally.accepted()) * MILLION);
+        return String.format(java.util.Locale.ROOT, "%.2f", seconds / Math.max(1, tally.accepted()) * MILLION);
     }
 }

@@ -33,10 +33,9 @@ public final class Subject implements AutoCloseable {
         this.scratch = scratch;
         this.own = own;
         this.host = addresses.replaceFirst(":\\d+(,.*)?$", "");
-        this.ports =
-                Stream.of(addresses.split(",", -1))
-                        .map(one -> Integer.valueOf(one.substring(one.lastIndexOf(':') + 1)))
-                        .toList();
+        this.ports = Stream.of(addresses.split(",", -1))
+                .map(one -> Integer.valueOf(one.substring(one.lastIndexOf(':') + 1)))
+                .toList();
         this.port = ports.get(0);
     }
 
@@ -146,9 +145,7 @@ public final class Subject implements AutoCloseable {
 
     /** The largest series of a meter. */
     public double meterMax(String name) {
-        return series(name)
-                .max()
-                .orElseThrow(() -> new BenchException("the node does not tell " + name));
+        return series(name).max().orElseThrow(() -> new BenchException("the node does not tell " + name));
     }
 
     /** Counts the log lines that contain {@code text}, if the benchmark started the node. */
@@ -177,8 +174,7 @@ public final class Subject implements AutoCloseable {
     }
 
     private <T> Optional<T> process(int at, LongFunction<T> question) {
-        OptionalLong pid =
-                own.isPresent() ? OptionalLong.of(own.get().pid()) : Processes.listeningOn(at);
+        OptionalLong pid = own.isPresent() ? OptionalLong.of(own.get().pid()) : Processes.listeningOn(at);
         return pid.isPresent() ? Optional.of(question.apply(pid.getAsLong())) : Optional.empty();
     }
 
@@ -195,8 +191,7 @@ public final class Subject implements AutoCloseable {
         try {
             return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new BenchException(
-                    "nothing answers plain HTTP at " + host + ":" + port + ": " + e, e);
+            throw new BenchException("nothing answers plain HTTP at " + host + ":" + port + ": " + e, e);
         } catch (InterruptedException e) {
             throw new BenchException("interrupted", e);
         }

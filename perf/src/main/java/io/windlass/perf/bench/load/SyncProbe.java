@@ -48,8 +48,7 @@ public final class SyncProbe {
 
     private Histogram run(Path directory, Measurement measurement) {
         Path path = directory.resolve("sync-probe");
-        try (FileChannel file =
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             file.write(ByteBuffer.allocate(BLOCK * BLOCKS));
             file.force(true);
             measurement.take(file);

@@ -10,10 +10,9 @@ public final class TargetOption {
     @Option(
             names = "--target",
             paramLabel = "host:port",
-            description =
-                    "a running server that needs no TLS and no key; without it one is started and"
-                            + " stopped. The processor time of further nodes, after commas,"
-                            + " counts too")
+            description = "a running server that needs no TLS and no key; without it one is started and"
+                    + " stopped. The processor time of further nodes, after commas,"
+                    + " counts too")
     private String target = "";
 
     /** Measures the node, prints the figures and returns the exit code. */

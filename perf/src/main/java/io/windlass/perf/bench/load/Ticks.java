@@ -20,10 +20,8 @@ final class Ticks {
     /** Runs {@code task} on {@code loop} every 200 µs until {@code isOver} holds; blocks. */
     static void every(Context loop, Runnable task, BooleanSupplier isOver) {
         ContextInternal context = (ContextInternal) loop;
-        ScheduledFuture<?> ticks =
-                context.nettyEventLoop()
-                        .scheduleWithFixedDelay(
-                                () -> context.dispatch(task), 0, STEP_NANOS, TimeUnit.NANOSECONDS);
+        ScheduledFuture<?> ticks = context.nettyEventLoop()
+                .scheduleWithFixedDelay(() -> context.dispatch(task), 0, STEP_NANOS, TimeUnit.NANOSECONDS);
         while (!isOver.getAsBoolean()) {
             LockSupport.parkNanos(LOOK_NANOS);
         }

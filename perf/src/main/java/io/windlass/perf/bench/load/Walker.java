@@ -60,12 +60,11 @@ public final class Walker {
         channel.connect(node);
         channel.socket().setTcpNoDelay(true);
         Walker walker = new Walker(channel, number);
-        String request =
-                "GET /v1/friends/live?user="
-                        + user(number)
-                        + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\n"
-                        + "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
-                        + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
+        String request = "GET /v1/friends/live?user="
+                + user(number)
+                + " HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\n"
+                + "Upgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
+                + "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n";
         walker.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
         walker.awaitHandshake();
         channel.configureBlocking(false);
@@ -76,9 +75,7 @@ public final class Walker {
     /** The settings with which a node admits {@code count} walkers. */
     public static String[] settings(int count) {
         int connections = count + SPARE_CONNECTIONS;
-        return new String[] {
-            "http.connections=" + connections, "http.address.connections=" + connections
-        };
+        return new String[] {"http.connections=" + connections, "http.address.connections=" + connections};
     }
 
     /** The id of a user. */
@@ -90,14 +87,13 @@ public final class Walker {
     public void move(long step) throws IOException {
         Instant now = Instant.now();
         long nanos = TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
-        String text =
-                "{\"op\":\"location\",\"latitude\":37.50"
-                        + (100 + step % 900)
-                        + ",\"longitude\":127.00"
-                        + (100 + number % 900)
-                        + ",\"time\":\""
-                        + Timestamps.format(nanos)
-                        + "\"}";
+        String text = "{\"op\":\"location\",\"latitude\":37.50"
+                + (100 + step % 900)
+                + ",\"longitude\":127.00"
+                + (100 + number % 900)
+                + ",\"time\":\""
+                + Timestamps.format(nanos)
+                + "\"}";
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         // A mask of zeros changes nothing.
         ByteBuffer frame = ByteBuffer.allocate(bytes.length + 8);
@@ -151,10 +147,7 @@ public final class Walker {
         channel.socket().setSoTimeout(HANDSHAKE_MILLIS);
         String head = "";
         while (!head.contains(HEADER_END)) {
-            int count =
-                    channel.socket()
-                            .getInputStream()
-                            .read(in.array(), in.position(), in.remaining());
+            int count = channel.socket().getInputStream().read(in.array(), in.position(), in.remaining());
             if (count <= 0) {
                 throw new IOException("the handshake of " + user(number) + " has no answer");
             }
@@ -162,7 +155,8 @@ public final class Walker {
             head = new String(in.array(), 0, in.position(), StandardCharsets.ISO_8859_1);
         }
         if (!head.startsWith("HTTP/1.1 101 ")) {
-            throw new IOException(user(number) + " got " + head.lines().findFirst().orElse(""));
+            throw new IOException(
+                    user(number) + " got " + head.lines().findFirst().orElse(""));
         }
         in.flip().position(head.indexOf(HEADER_END) + HEADER_END.length()).compact();
     }

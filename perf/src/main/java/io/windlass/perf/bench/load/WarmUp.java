@@ -17,7 +17,8 @@ final class WarmUp {
      * @throws BenchException if a slice accepts nothing, since further slices would not either
      */
     static long run(Course course, RequestRate pace, LoadOptions options) {
-        long accepted = course.run(pace, TimeUnit.SECONDS.toNanos(options.warmup)).accepted();
+        long accepted =
+                course.run(pace, TimeUnit.SECONDS.toNanos(options.warmup)).accepted();
         while (accepted < options.seen) {
             long more = course.run(pace, SLICE_NANOS).accepted();
             if (more == 0) {

@@ -42,11 +42,8 @@ public final class Watchers implements AutoCloseable {
     public AtomicLong add(String query) throws IOException {
         SocketChannel channel = SocketChannel.open(address);
         channels.add(channel);
-        channel.write(
-                StandardCharsets.US_ASCII.encode(
-                        "GET /v1/events?"
-                                + query
-                                + " HTTP/1.1\r\nHost: bench\r\nAccept: text/event-stream\r\n\r\n"));
+        channel.write(StandardCharsets.US_ASCII.encode(
+                "GET /v1/events?" + query + " HTTP/1.1\r\nHost: bench\r\nAccept: text/event-stream\r\n\r\n"));
         AtomicLong newest = new AtomicLong();
         channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, newest);
         return newest;

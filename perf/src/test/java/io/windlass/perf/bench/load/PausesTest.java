@@ -19,19 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 class PausesTest {
     private static final long MILLI = 1_000_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void safepointsAreReadAsEachJdkWritesThem() throws IOException {
-        String of17 =
-                "[1795371226138ms] Safepoint \"G1CollectForAllocation\", Time since last: 10977977"
-                        + " ns, Reaching safepoint: 2634 ns, Cleanup: 4174 ns, At safepoint:"
-                        + " 2509403 ns, Total: 2516211 ns";
-        String of25 =
-                "[1795371227764ms] Safepoint \"G1CollectFull\", Time since last: 12714911 ns,"
-                        + " Reaching safepoint: 4247 ns, At safepoint: 15737335 ns, Leaving"
-                        + " safepoint: 1530548 ns, Total: 17272130 ns, Threads: 0 runnable, 10"
-                        + " total";
+        String of17 = "[1795371226138ms] Safepoint \"G1CollectForAllocation\", Time since last: 10977977"
+                + " ns, Reaching safepoint: 2634 ns, Cleanup: 4174 ns, At safepoint:"
+                + " 2509403 ns, Total: 2516211 ns";
+        String of25 = "[1795371227764ms] Safepoint \"G1CollectFull\", Time since last: 12714911 ns,"
+                + " Reaching safepoint: 4247 ns, At safepoint: 15737335 ns, Leaving"
+                + " safepoint: 1530548 ns, Total: 17272130 ns, Threads: 0 runnable, 10"
+                + " total";
         String name =
                 SafepointLog.options(directory).get(1).replaceAll(".*/", "").replaceAll(":.*", "");
         String torn = of17.substring(0, 40);
@@ -46,10 +45,9 @@ class PausesTest {
     @Test
     void theLongestPauseIsASumOfOneWindow() {
         long later = 2 * Pauses.WINDOW_MILLIS;
-        Pauses pauses =
-                new Pauses(
-                        List.of(stop(100, 30), stop(later - 1, 5), stop(later - 2, 7)),
-                        List.of(new Lag(later, 20), new Lag(99, 25)));
+        Pauses pauses = new Pauses(
+                List.of(stop(100, 30), stop(later - 1, 5), stop(later - 2, 7)),
+                List.of(new Lag(later, 20), new Lag(99, 25)));
         assertEquals(27, pauses.longestMillis());
         assertEquals(
                 List.of(

@@ -31,8 +31,7 @@ class WarmUpTest {
     @Test
     void aNodeThatAcceptsNoMoreEndsIt() {
         options.seen = 1;
-        assertThrows(
-                BenchException.class, () -> WarmUp.run(accepting(0), RequestRate.MAX, options));
+        assertThrows(BenchException.class, () -> WarmUp.run(accepting(0), RequestRate.MAX, options));
     }
 
     private Course accepting(int each) {

@@ -44,9 +44,11 @@ public final class LivingSample {
         try (InputStream in = LivingSample.class.getResourceAsStream("/sample/sample.json")) {
             content = new JsonObject(Buffer.buffer(in.readAllBytes()));
         }
-        this.systems =
-                content.getJsonArray("systems").stream().map(JsonObject.class::cast).toList();
-        JsonArray all = new JsonArray(systems.stream().map(one -> one.getValue("name")).toList());
+        this.systems = content.getJsonArray("systems").stream()
+                .map(JsonObject.class::cast)
+                .toList();
+        JsonArray all =
+                new JsonArray(systems.stream().map(one -> one.getValue("name")).toList());
         this.served = node.send("GET", "/v1/info", Buffer.buffer()).getJsonArray("systems", all);
         Placeholders values = new Placeholders(content.getJsonObject("values"));
         values.put("run", UUID.randomUUID().toString().split("-", 2)[0]);

@@ -55,8 +55,7 @@ final class Placeholders {
         Object value = JsonPointer.from("/" + placeholder.group(1)).queryJson(values);
         if (value == null) {
             throw new UncheckedIOException(
-                    new IOException(
-                            "it needs " + placeholder.group() + " of a system that has failed"));
+                    new IOException("it needs " + placeholder.group() + " of a system that has failed"));
         }
         return placeholder.group(2) == null
                 ? value

@@ -67,10 +67,9 @@ final class SampleSteps {
 
     private boolean send(JsonObject step) throws IOException {
         String[] request = values.fill(step.getString("request")).toString().split(" ", 2);
-        Buffer body =
-                step.containsKey("body")
-                        ? ((JsonObject) values.fill(step.getValue("body"))).toBuffer()
-                        : Buffer.buffer();
+        Buffer body = step.containsKey("body")
+                ? ((JsonObject) values.fill(step.getValue("body"))).toBuffer()
+                : Buffer.buffer();
         MultiMap headers = NodeApi.headers(NodeApi.JSON);
         if (step.containsKey("key")) {
             headers.add("Idempotency-Key", values.fill(step.getString("key")).toString());
@@ -80,17 +79,14 @@ final class SampleSteps {
             if (tries == TRIES) {
                 throw refusal(
                         request,
-                        response.status() < REFUSED
-                                ? "it never had " + step.getValue("until")
-                                : response.detail());
+                        response.status() < REFUSED ? "it never had " + step.getValue("until") : response.detail());
             }
             LockSupport.parkNanos(PAUSE.toNanos());
             response = node.exchange(request[0], request[1], headers, body);
         }
         JsonObject answer = response.json();
         if (response.status() >= REFUSED
-                && !step.getJsonArray("may", new JsonArray())
-                        .contains(answer.getValue("code", ""))) {
+                && !step.getJsonArray("may", new JsonArray()).contains(answer.getValue("code", ""))) {
             throw refusal(request, response.detail() + " (" + answer.getValue("code") + ")");
         }
         if (!has(answer, step.getJsonObject("only", NONE))) {

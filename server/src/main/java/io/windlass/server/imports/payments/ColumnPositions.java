@@ -63,11 +63,7 @@ record ColumnPositions(Map<PaymentColumn, Integer> places) {
             String trouble = missing.isEmpty() ? "more than one column " : "no column ";
             PaymentColumn named = missing.isEmpty() ? twice.get(0) : missing.get(0);
             throw new UnclearFileException(
-                    row.number(),
-                    trouble
-                            + named.name().toLowerCase(Locale.ROOT)
-                            + " in the heading; "
-                            + NAME_THEM);
+                    row.number(), trouble + named.name().toLowerCase(Locale.ROOT) + " in the heading; " + NAME_THEM);
         }
         return Optional.of(new ColumnPositions(places));
     }
@@ -76,9 +72,7 @@ record ColumnPositions(Map<PaymentColumn, Integer> places) {
     boolean isRepeatedBy(Row row) {
         return places.entrySet().stream()
                 .allMatch(
-                        place ->
-                                PaymentColumn.named(row.cell(place.getValue()))
-                                        .equals(Optional.of(place.getKey())));
+                        place -> PaymentColumn.named(row.cell(place.getValue())).equals(Optional.of(place.getKey())));
     }
 
     /** Whether the file has a time column. */

@@ -19,8 +19,7 @@ public final class DecimalMark {
     private static final int DIGITS_OF_THOUSANDS = 3;
 
     /** Currencies of ISO 4217 that have three decimals. */
-    private static final Set<String> THOUSANDTHS =
-            Set.of("BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND");
+    private static final Set<String> THOUSANDTHS = Set.of("BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND");
 
     /** A currency before or after the digits. */
     private static final Pattern CURRENCY =
@@ -69,18 +68,16 @@ public final class DecimalMark {
         if (said.isPresent()) {
             OptionalLong other = said.get() == '.' ? commaLine : pointLine;
             if (other.isPresent()) {
-                throw new UnclearFileException(
-                        other.getAsLong(), "the decimal mark is not " + said.get());
+                throw new UnclearFileException(other.getAsLong(), "the decimal mark is not " + said.get());
             }
             return said.get();
         }
         if (pointLine.isPresent() && commaLine.isPresent()) {
-            throw new UnclearFileException(
-                    "lines "
-                            + pointLine.getAsLong()
-                            + " and "
-                            + commaLine.getAsLong()
-                            + " have different decimal marks; write all amounts like 1250.00");
+            throw new UnclearFileException("lines "
+                    + pointLine.getAsLong()
+                    + " and "
+                    + commaLine.getAsLong()
+                    + " have different decimal marks; write all amounts like 1250.00");
         }
         if (commaLine.isPresent()) {
             return ',';

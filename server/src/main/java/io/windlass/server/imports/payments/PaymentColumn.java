@@ -9,14 +9,10 @@ import java.util.Optional;
 /** The columns of a payment file, with the names that programs give them. */
 enum PaymentColumn {
     FROM("from fromaccount payer payername sender debtor source " + "debitaccount"),
-    TO(
-            "to toaccount payee payeename receiver recipient beneficiary "
-                    + "creditor destination creditaccount"),
+    TO("to toaccount payee payeename receiver recipient beneficiary " + "creditor destination creditaccount"),
     AMOUNT("amount value sum transactionamount paymentamount"),
     CURRENCY("currency ccy currencycode transactioncurrency"),
-    ID(
-            "id transactionid paymentid reference ref paymentreference "
-                    + "transactionreference endtoendid"),
+    ID("id transactionid paymentid reference ref paymentreference " + "transactionreference endtoendid"),
     TIME("time date datetime timestamp bookingdate valuedate " + "transactiondate");
 
     private final String names;
@@ -28,10 +24,9 @@ enum PaymentColumn {
 
     /** Finds a column by name, ignoring case and the punctuation between words. */
     static Optional<PaymentColumn> named(String heading) {
-        String letters =
-                Normalizer.normalize(heading, Normalizer.Form.NFKC)
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\p{L}\\p{N}]", "");
+        String letters = Normalizer.normalize(heading, Normalizer.Form.NFKC)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{N}]", "");
         return Arrays.stream(values()).filter(one -> one.isNamed(letters)).findFirst();
     }
 

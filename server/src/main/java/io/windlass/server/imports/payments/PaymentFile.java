@@ -42,20 +42,16 @@ public final class PaymentFile implements Closeable {
         if (!row.isWhole()) {
             return new PaymentLine.Unreadable(row.number(), "the quotes do not match");
         }
-        String currency =
-                Normalizer.normalize(cell(row, PaymentColumn.CURRENCY), Normalizer.Form.NFKC)
-                        .toUpperCase(Locale.ROOT);
+        String currency = Normalizer.normalize(cell(row, PaymentColumn.CURRENCY), Normalizer.Form.NFKC)
+                .toUpperCase(Locale.ROOT);
         if (cell(row, PaymentColumn.ID).isEmpty()) {
             return new PaymentLine.Unreadable(
-                    row.number(),
-                    row.cells().size() + " fields, not from,to,amount,currency,id[,time]");
+                    row.number(), row.cells().size() + " fields, not from,to,amount,currency,id[,time]");
         }
         if (!currency.matches(".*[\\p{L}\\p{Sc}].*")) {
             return new PaymentLine.Unreadable(
                     row.number(),
-                    "the currency is "
-                            + currency
-                            + "; an amount with the file's separator in it needs quotes");
+                    "the currency is " + currency + "; an amount with the file's separator in it needs quotes");
         }
         return new PaymentLine.Transfer(
                 row.number(),

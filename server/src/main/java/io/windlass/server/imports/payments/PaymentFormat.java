@@ -21,8 +21,7 @@ import java.util.regex.Pattern;
  * @param firstLine the number of the first line that may be a payment
  * @param decimal the decimal mark
  */
-public record PaymentFormat(
-        Charset charset, char separator, ColumnPositions heading, long firstLine, char decimal) {
+public record PaymentFormat(Charset charset, char separator, ColumnPositions heading, long firstLine, char decimal) {
 
     /** The number of required columns: all but the time. */
     private static final int COLUMNS_MIN = 5;
@@ -37,8 +36,7 @@ public record PaymentFormat(
      * @throws UnclearFileException if there is more than one way to read it
      */
     public static PaymentFormat of(Path file, Hints hints) throws IOException {
-        Charset charset =
-                hints.encoding().isPresent() ? hints.encoding().get() : FileEncoding.of(file);
+        Charset charset = hints.encoding().isPresent() ? hints.encoding().get() : FileEncoding.of(file);
         PaymentFormat table = table(file, charset);
         char decimal = table.decimalMark(file, hints);
         return new PaymentFormat(charset, table.separator, table.heading, table.firstLine, decimal);
@@ -54,12 +52,11 @@ public record PaymentFormat(
         if (row.number() < firstLine) {
             return true;
         }
-        boolean isTotal =
-                row.isWhole()
-                        && row.cells().size() > 1
-                        && heading.cell(row, PaymentColumn.TO).isEmpty()
-                        && heading.cell(row, PaymentColumn.ID).isEmpty()
-                        && TOTAL.matcher(row.cell(0)).matches();
+        boolean isTotal = row.isWhole()
+                && row.cells().size() > 1
+                && heading.cell(row, PaymentColumn.TO).isEmpty()
+                && heading.cell(row, PaymentColumn.ID).isEmpty()
+                && TOTAL.matcher(row.cell(0)).matches();
         return isTotal || heading.isRepeatedBy(row);
     }
 
@@ -85,8 +82,8 @@ public record PaymentFormat(
      * Accepts only a file that begins with payments: an unrecognized heading may mean that the
      * columns are in another order.
      */
-    private static Optional<PaymentFormat> withoutHeading(
-            Path file, Charset charset, char separator) throws IOException {
+    private static Optional<PaymentFormat> withoutHeading(Path file, Charset charset, char separator)
+            throws IOException {
         try (CsvReader rows = FileEncoding.csv(file, charset).rows(separator)) {
             Optional<Row> first = rows.next();
             if (first.isEmpty() || first.get().cells().size() < COLUMNS_MIN) {
@@ -101,8 +98,7 @@ public record PaymentFormat(
                                 + " is unknown; "
                                 + ColumnPositions.NAME_THEM);
             }
-            return Optional.of(
-                    new PaymentFormat(charset, separator, ColumnPositions.USUAL, 1, '.'));
+            return Optional.of(new PaymentFormat(charset, separator, ColumnPositions.USUAL, 1, '.'));
         }
     }
 

@@ -15,37 +15,30 @@ enum BusinessField {
     BUSINESS_ID("businessid id osmid osmwayid placeid locationid storeid storecode"),
     /** An id only if there is no other: in OpenStreetMap two chains can both have the branch 12. */
     REFERENCE("key ref"),
-    NAME(
-            "name title business businessname company companyname store storename shopname"
-                    + " namesprimary displaynametext nameen brand operator"),
-    CATEGORY(
-            "category categoryname categoriesprimary taxonomyprimary basiccategory primarytype"
-                    + " type kind industry fclass"),
+    NAME("name title business businessname company companyname store storename shopname"
+            + " namesprimary displaynametext nameen brand operator"),
+    CATEGORY("category categoryname categoriesprimary taxonomyprimary basiccategory primarytype"
+            + " type kind industry fclass"),
     /** The keys of OpenStreetMap that tell what a place is. */
     TAG("amenity shop tourism craft office healthcare leisure"),
     CATEGORIES("categories categoriestitle categoriesalternate taxonomyalternates types cuisine"),
-    LATITUDE(
-            "latitude lat y ycoord breite breitengrad latitud coordinateslatitude"
-                    + " locationlatitude locationlat geometrylocationlat centerlat"),
-    LONGITUDE(
-            "longitude lon lng long x xcoord laenge laengengrad längengrad longitud"
-                    + " coordinateslongitude locationlongitude locationlng geometrylocationlng"
-                    + " centerlon"),
+    LATITUDE("latitude lat y ycoord breite breitengrad latitud coordinateslatitude"
+            + " locationlatitude locationlat geometrylocationlat centerlat"),
+    LONGITUDE("longitude lon lng long x xcoord laenge laengengrad längengrad longitud"
+            + " coordinateslongitude locationlongitude locationlng geometrylocationlng"
+            + " centerlon"),
     /** An address that has its house number. */
-    ADDRESS(
-            "address fulladdress addrfull streetaddress adresse direccion formattedaddress"
-                    + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"),
+    ADDRESS("address fulladdress addrfull streetaddress adresse direccion formattedaddress"
+            + " addressesfreeform locationaddress1 addressobjaddressstring vicinity"),
     STREET("street addrstreet addrplace strasse straße"),
     HOUSE_NUMBER("housenumber addrhousenumber houseno streetnumber hausnummer"),
     POSTCODE("postcode postalcode zip zipcode plz addrpostcode addressespostcode locationzipcode"),
     CITY("city town locality ort addrcity addresseslocality locationcity"),
-    HOURS(
-            "openinghoursweekdaytext regularopeninghoursweekdaydescriptions hoursweekdaytext"
-                    + " hours openinghours businesshours opening"),
+    HOURS("openinghoursweekdaytext regularopeninghoursweekdaydescriptions hoursweekdaytext"
+            + " hours openinghours businesshours opening"),
     TIME_ZONE("timezone tz timezoneid"),
-    PHONE(
-            "internationalphonenumber phone phones phonenumber telephone tel telefon contactphone"
-                    + " formattedphonenumber nationalphonenumber"),
+    PHONE("internationalphonenumber phone phones phonenumber telephone tel telefon contactphone"
+            + " formattedphonenumber nationalphonenumber"),
     WEBSITE("website websites websiteuri contactwebsite homepage url"),
     EMAIL("email emails contactemail"),
     RATING("rating stars"),

@@ -25,8 +25,7 @@ final class BusinessFile {
             List.of(BusinessField.NAME, BusinessField.LATITUDE, BusinessField.LONGITUDE);
 
     /** The members in which GeoJSON, Overpass, review sites and nodes have their lists. */
-    private static final List<String> LISTS =
-            List.of("features", "elements", "businesses", "results", "places");
+    private static final List<String> LISTS = List.of("features", "elements", "businesses", "results", "places");
 
     private final Path path;
     private final Charset charset;
@@ -44,8 +43,7 @@ final class BusinessFile {
      * @param encoding the character encoding; detected if empty
      * @throws UnclearFileException if no business can be read at all
      */
-    static void read(Path path, Optional<Charset> encoding, Consumer<Item> items)
-            throws IOException {
+    static void read(Path path, Optional<Charset> encoding, Consumer<Item> items) throws IOException {
         Charset charset = encoding.isPresent() ? encoding.get() : FileEncoding.of(path);
         new BusinessFile(path, charset, items).read();
     }
@@ -53,12 +51,11 @@ final class BusinessFile {
     private void read() throws IOException {
         String first;
         try (BufferedReader lines = FileEncoding.reader(path, charset)) {
-            first =
-                    lines.lines()
-                            .map(BusinessFile::clean)
-                            .filter(one -> !one.isEmpty())
-                            .findFirst()
-                            .orElseThrow(() -> new UnclearFileException("the file is empty"));
+            first = lines.lines()
+                    .map(BusinessFile::clean)
+                    .filter(one -> !one.isEmpty())
+                    .findFirst()
+                    .orElseThrow(() -> new UnclearFileException("the file is empty"));
         }
         if (first.startsWith("<")) {
             OsmFile.read(path, items);
@@ -77,11 +74,7 @@ final class BusinessFile {
         Optional<CsvFile.Header<List<BusinessField>>> best = Optional.empty();
         for (int most = 0; best.isEmpty() && most <= NEEDED.size(); most++) {
             int missingMax = most;
-            best =
-                    csv.header(
-                            row ->
-                                    Optional.of(missing(row))
-                                            .filter(all -> all.size() <= missingMax));
+            best = csv.header(row -> Optional.of(missing(row)).filter(all -> all.size() <= missingMax));
         }
         var header = best.orElseThrow(() -> new UnclearFileException("the file is empty"));
         if (!header.columns().isEmpty()) {
@@ -128,10 +121,9 @@ final class BusinessFile {
                 String text = clean(line);
                 if (!text.isEmpty()) {
                     String where = "line " + number;
-                    items.accept(
-                            object(text)
-                                    .map(one -> BusinessMapper.item(where, one))
-                                    .orElseGet(() -> Item.unreadable(where, "no JSON object")));
+                    items.accept(object(text)
+                            .map(one -> BusinessMapper.item(where, one))
+                            .orElseGet(() -> Item.unreadable(where, "no JSON object")));
                 }
             }
         }
@@ -168,10 +160,7 @@ final class BusinessFile {
                 .map(file::getValue)
                 .filter(JsonArray.class::isInstance)
                 .map(JsonArray.class::cast)
-                .filter(
-                        list ->
-                                list.isEmpty()
-                                        || list.stream().anyMatch(JsonObject.class::isInstance))
+                .filter(list -> list.isEmpty() || list.stream().anyMatch(JsonObject.class::isInstance))
                 .findFirst();
     }
 

@@ -51,32 +51,25 @@ public final class BusinessImport {
 
     /** Whether a table has a coordinate, or at least a name and an address. */
     public static boolean isTable(CsvFile csv) throws IOException {
-        return csv.header(
-                        row -> {
-                            List<BusinessField> fields =
-                                    row.cells().stream()
-                                            .flatMap(name -> BusinessField.named(name).stream())
-                                            .toList();
-                            return Optional.of(row)
-                                    .filter(
-                                            any ->
-                                                    fields.contains(BusinessField.LATITUDE)
-                                                            || fields.contains(
-                                                                    BusinessField.LONGITUDE)
-                                                            || hasAddress(fields));
-                        })
+        return csv.header(row -> {
+                    List<BusinessField> fields = row.cells().stream()
+                            .flatMap(name -> BusinessField.named(name).stream())
+                            .toList();
+                    return Optional.of(row)
+                            .filter(any -> fields.contains(BusinessField.LATITUDE)
+                                    || fields.contains(BusinessField.LONGITUDE)
+                                    || hasAddress(fields));
+                })
                 .isPresent();
     }
 
     private static boolean hasAddress(List<BusinessField> fields) {
         return fields.contains(BusinessField.NAME)
-                && (fields.contains(BusinessField.ADDRESS)
-                        || fields.contains(BusinessField.STREET));
+                && (fields.contains(BusinessField.ADDRESS) || fields.contains(BusinessField.STREET));
     }
 
     /** Imports a file and prints the counts; true if no business was refused. */
-    public boolean run(
-            Path file, Optional<Charset> encoding, NodeApi node, BiConsumer<JsonObject, String> out)
+    public boolean run(Path file, Optional<Charset> encoding, NodeApi node, BiConsumer<JsonObject, String> out)
             throws IOException {
         BusinessUpload delivery = new BusinessUpload(node);
         BusinessFile.read(file, encoding, item -> take(repeats.checked(item), delivery));
@@ -85,15 +78,7 @@ public final class BusinessImport {
             err.println(replaced + " businesses replaced those that the node had under their ids");
         }
         out.accept(
-                JsonObject.of(
-                        "taken",
-                        taken,
-                        "refused",
-                        refused,
-                        "skipped",
-                        skipped,
-                        "replaced",
-                        replaced),
+                JsonObject.of("taken", taken, "refused", refused, "skipped", skipped, "replaced", replaced),
                 taken
                         + " businesses taken, "
                         + refused

@@ -16,8 +16,7 @@ final class BusinessMapper {
     private static final Pattern DECIMAL_COMMA = Pattern.compile("^[+-]?[0-9]{1,3},[0-9]+$");
     private static final Pattern OSM_ID = Pattern.compile("(node/|way/|relation/|[nwra])[0-9]+");
     private static final Pattern URL = Pattern.compile("https?://\\S+");
-    private static final Pattern HOST =
-            Pattern.compile("[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+){1,9}([/?]\\S*)?");
+    private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+){1,9}([/?]\\S*)?");
     private static final List<String> ELEMENTS = List.of("node", "way", "relation");
 
     /** Values that stand where a category could, but tell how a place is drawn, or nothing. */
@@ -47,25 +46,19 @@ final class BusinessMapper {
         if (place.isEmpty()) {
             return Item.unreadable(where, "no coordinates");
         }
-        JsonObject properties =
-                one.getValue("properties") instanceof JsonObject some ? some : new JsonObject();
+        JsonObject properties = one.getValue("properties") instanceof JsonObject some ? some : new JsonObject();
         Optional<String> id = Optional.ofNullable(one.getValue("id")).map(Object::toString);
         return new BusinessMapper(properties).item(where, id, place);
     }
 
     private Item item(String where, Optional<String> featureId, Optional<double[]> place) {
-        Optional<String> id =
-                id().or(() -> featureId).or(() -> entry.first(BusinessField.REFERENCE));
+        Optional<String> id = id().or(() -> featureId).or(() -> entry.first(BusinessField.REFERENCE));
         // Google's name is the path of the resource.
-        Optional<String> name =
-                entry.texts("displaynametext")
-                        .findFirst()
-                        .or(() -> entry.first(BusinessField.NAME));
+        Optional<String> name = entry.texts("displaynametext").findFirst().or(() -> entry.first(BusinessField.NAME));
         // Osmium's short ids, such as n7, are ordinary ones in a table.
-        boolean isElement =
-                id.filter(OSM_ID.asMatchPredicate())
-                        .filter(text -> place.isPresent() || text.contains("/"))
-                        .isPresent();
+        boolean isElement = id.filter(OSM_ID.asMatchPredicate())
+                .filter(text -> place.isPresent() || text.contains("/"))
+                .isPresent();
         if (name.isEmpty() && isElement) {
             return Item.skipped(where, "no name");
         }
@@ -86,34 +79,27 @@ final class BusinessMapper {
 
     /** OpenStreetMap numbers nodes, ways and relations separately. */
     private Optional<String> id() {
-        Optional<String> element =
-                Stream.concat(entry.texts("type"), entry.texts("osmtype"))
-                        .filter(ELEMENTS::contains)
-                        .findFirst();
+        Optional<String> element = Stream.concat(entry.texts("type"), entry.texts("osmtype"))
+                .filter(ELEMENTS::contains)
+                .findFirst();
         return entry.first(BusinessField.BUSINESS_ID)
-                .map(
-                        id ->
-                                element.isPresent() && id.chars().allMatch(Character::isDigit)
-                                        ? element.get() + "/" + id
-                                        : id);
+                .map(id ->
+                        element.isPresent() && id.chars().allMatch(Character::isDigit) ? element.get() + "/" + id : id);
     }
 
     private void putCategories() {
-        Stream<String> main =
-                entry.all(BusinessField.CATEGORY)
-                        .filter(word -> !NO_CATEGORY.contains(word))
-                        .limit(1);
-        Stream<String> further =
-                Stream.concat(entry.all(BusinessField.TAG), entry.all(BusinessField.CATEGORIES))
-                        .flatMap(words -> Stream.of(words.split("[,;|]", -1)))
-                        .map(String::strip)
-                        .filter(word -> !word.isEmpty() && !NO_CATEGORY.contains(word));
+        Stream<String> main = entry.all(BusinessField.CATEGORY)
+                .filter(word -> !NO_CATEGORY.contains(word))
+                .limit(1);
+        Stream<String> further = Stream.concat(entry.all(BusinessField.TAG), entry.all(BusinessField.CATEGORIES))
+                .flatMap(words -> Stream.of(words.split("[,;|]", -1)))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty() && !NO_CATEGORY.contains(word));
         List<String> all = Stream.concat(main, further).distinct().toList();
-        List<String> kept =
-                all.stream()
-                        .filter(word -> word.length() <= CATEGORY_CHARS_MAX)
-                        .limit(CATEGORIES_MAX)
-                        .toList();
+        List<String> kept = all.stream()
+                .filter(word -> word.length() <= CATEGORY_CHARS_MAX)
+                .limit(CATEGORIES_MAX)
+                .toList();
         if (kept.size() < all.size()) {
             leftOut.add("some categories");
         }
@@ -124,23 +110,18 @@ final class BusinessMapper {
     }
 
     private void putDetails() {
-        boolean isClosed =
-                entry.has("operatingstatus", "permanently_closed", "temporarily_closed")
-                        || entry.has("businessstatus", "CLOSED_PERMANENTLY", "CLOSED_TEMPORARILY")
-                        || entry.has("isopen", "0")
-                        || entry.has("isclosed", "true");
+        boolean isClosed = entry.has("operatingstatus", "permanently_closed", "temporarily_closed")
+                || entry.has("businessstatus", "CLOSED_PERMANENTLY", "CLOSED_TEMPORARILY")
+                || entry.has("isopen", "0")
+                || entry.has("isclosed", "true");
         put("address", address(), ADDRESS_CHARS_MAX);
         put("hours", isClosed ? Optional.of("closed") : EntryHours.of(entry), TEXT_CHARS_MAX);
         put("time_zone", entry.first(BusinessField.TIME_ZONE), TEXT_CHARS_MAX);
         // A table guards a leading plus with an apostrophe.
-        put(
-                "phone",
-                entry.first(BusinessField.PHONE).map(text -> text.replaceFirst("^'", "")),
-                PHONE_CHARS_MAX);
+        put("phone", entry.first(BusinessField.PHONE).map(text -> text.replaceFirst("^'", "")), PHONE_CHARS_MAX);
         put("website", entry.first(BusinessField.WEBSITE).flatMap(this::url), TEXT_CHARS_MAX);
         JsonObject metadata = new JsonObject();
-        for (BusinessField field :
-                List.of(BusinessField.EMAIL, BusinessField.RATING, BusinessField.REVIEW_COUNT)) {
+        for (BusinessField field : List.of(BusinessField.EMAIL, BusinessField.RATING, BusinessField.REVIEW_COUNT)) {
             fitting(field.word(), entry.first(field), TEXT_CHARS_MAX)
                     .ifPresent(text -> metadata.put(field.word(), text));
         }
@@ -156,18 +137,15 @@ final class BusinessMapper {
 
     /** Joins the parts in the order street, house number, postcode, city. */
     private Optional<String> address() {
-        String line =
-                entry.first(BusinessField.ADDRESS)
-                        .or(() -> entry.first(BusinessField.STREET))
-                        .orElse("");
+        String line = entry.first(BusinessField.ADDRESS)
+                .or(() -> entry.first(BusinessField.STREET))
+                .orElse("");
         String number = missing(line, BusinessField.HOUSE_NUMBER);
-        String town =
-                missing(line, BusinessField.POSTCODE) + " " + missing(line, BusinessField.CITY);
-        return Optional.of(
-                        Stream.of(line + " " + number, town)
-                                .map(String::strip)
-                                .filter(part -> !part.isEmpty())
-                                .collect(Collectors.joining(", ")))
+        String town = missing(line, BusinessField.POSTCODE) + " " + missing(line, BusinessField.CITY);
+        return Optional.of(Stream.of(line + " " + number, town)
+                        .map(String::strip)
+                        .filter(part -> !part.isEmpty())
+                        .collect(Collectors.joining(", ")))
                 .filter(address -> !address.isEmpty());
     }
 

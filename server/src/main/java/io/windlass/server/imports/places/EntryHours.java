@@ -18,11 +18,7 @@ final class EntryHours {
     /** The hours as one text. */
     static Optional<String> of(Entry entry) {
         return BusinessField.HOURS.names().stream()
-                .map(
-                        name ->
-                                entry.at(name).stream()
-                                        .flatMap(EntryHours::rules)
-                                        .collect(Collectors.joining("; ")))
+                .map(name -> entry.at(name).stream().flatMap(EntryHours::rules).collect(Collectors.joining("; ")))
                 .filter(text -> !text.isEmpty())
                 .findFirst();
     }
@@ -32,17 +28,13 @@ final class EntryHours {
             return Stream.of(value.toString().strip());
         }
         if (object.getValue("open") instanceof JsonArray ranges) {
-            return Stream.of(
-                    ranges.stream()
-                            .filter(JsonObject.class::isInstance)
-                            .map(range -> range((JsonObject) range))
-                            .collect(Collectors.joining(", ")));
+            return Stream.of(ranges.stream()
+                    .filter(JsonObject.class::isInstance)
+                    .map(range -> range((JsonObject) range))
+                    .collect(Collectors.joining(", ")));
         }
         return object.stream()
-                .filter(
-                        day ->
-                                day.getValue() instanceof String
-                                        || day.getValue() instanceof JsonArray)
+                .filter(day -> day.getValue() instanceof String || day.getValue() instanceof JsonArray)
                 .map(day -> day.getKey() + " " + times(day.getValue()));
     }
 

@@ -21,9 +21,7 @@ record Item(String where, Kind kind, JsonObject business, String trouble) {
     /** A business, without the members {@code leftOut}. */
     static Item read(String where, JsonObject business, List<String> leftOut) {
         String trouble =
-                leftOut.isEmpty()
-                        ? ""
-                        : "taken without " + String.join(", ", leftOut) + ": too long or not valid";
+                leftOut.isEmpty() ? "" : "taken without " + String.join(", ", leftOut) + ": too long or not valid";
         return new Item(where, Kind.READ, business, trouble);
     }
 

@@ -49,8 +49,7 @@ final class OsmFile {
                 }
             }
         } catch (XMLStreamException | NumberFormatException e) {
-            throw new UnclearFileException(
-                    "the file is no XML of OpenStreetMap: " + e.getMessage());
+            throw new UnclearFileException("the file is no XML of OpenStreetMap: " + e.getMessage());
         }
     }
 
@@ -65,24 +64,18 @@ final class OsmFile {
             tags.put(attribute(xml, "k"), attribute(xml, "v"));
         } else if (!attribute(xml, "lat").isEmpty()) {
             points.add(
-                    JsonArray.of(
-                            Double.parseDouble(attribute(xml, "lon")),
-                            Double.parseDouble(attribute(xml, "lat"))));
+                    JsonArray.of(Double.parseDouble(attribute(xml, "lon")), Double.parseDouble(attribute(xml, "lat"))));
         } else if (name.equals("nd") || name.equals("member")) {
             String type = name.equals("nd") ? "node" : attribute(xml, "type");
-            Optional.ofNullable(places.get(type + "/" + attribute(xml, "ref")))
-                    .ifPresent(points::add);
+            Optional.ofNullable(places.get(type + "/" + attribute(xml, "ref"))).ifPresent(points::add);
         }
     }
 
     private void end() {
         JsonObject geometry = JsonObject.of("coordinates", points);
-        Geometry.centre(geometry)
-                .ifPresent(place -> places.put(id, JsonArray.of(place[0], place[1])));
+        Geometry.centre(geometry).ifPresent(place -> places.put(id, JsonArray.of(place[0], place[1])));
         if (BusinessField.TAG.names().stream().anyMatch(tags::containsKey)) {
-            JsonObject feature =
-                    JsonObject.of(
-                            "type", "Feature", "id", id, "geometry", geometry, "properties", tags);
+            JsonObject feature = JsonObject.of("type", "Feature", "id", id, "geometry", geometry, "properties", tags);
             items.accept(BusinessMapper.item(id, feature));
         }
     }

@@ -31,13 +31,11 @@ final class Repeats {
         if (earlier.content.equals(own.content)) {
             return Item.skipped(item.where(), "the same as " + earlier.where);
         }
-        String shared =
-                business.containsKey("business_id")
-                        ? "the id " + business.getString("business_id")
-                        : "name, coordinates and address";
+        String shared = business.containsKey("business_id")
+                ? "the id " + business.getString("business_id")
+                : "name, coordinates and address";
         return Item.unreadable(
-                item.where(),
-                "shares " + shared + " with " + earlier.where + ": give each an id of its own");
+                item.where(), "shares " + shared + " with " + earlier.where + ": give each an id of its own");
     }
 
     /** The id, or what the node derives one from. */

@@ -23,9 +23,8 @@ import java.util.regex.PatternSyntaxException;
  */
 record ConfigFile(Path path, ObjectNode tree) {
     private static final Pattern SECRET_FILE =
-            Pattern.compile(
-                    "(ca|cert|key|url|username|credentials|bearer_token|(routing|service)_key"
-                            + "|\\w*(password|secret|api_url))_file");
+            Pattern.compile("(ca|cert|key|url|username|credentials|bearer_token|(routing|service)_key"
+                    + "|\\w*(password|secret|api_url))_file");
 
     /** A file without any of these, such as a rule file, would remove all scrape jobs. */
     private static final List<String> SECTIONS =
@@ -80,8 +79,7 @@ record ConfigFile(Path path, ObjectNode tree) {
             if (!name.matches(".*[*?\\[].*")) {
                 found.add(directory.resolve(name));
             } else if (Files.isDirectory(directory)) {
-                try (DirectoryStream<Path> matches =
-                        Files.newDirectoryStream(directory, name.replace("[^", "[!"))) {
+                try (DirectoryStream<Path> matches = Files.newDirectoryStream(directory, name.replace("[^", "[!"))) {
                     matches.forEach(found::add);
                 } catch (PatternSyntaxException malformed) {
                     throw new IOException(path + ": the pattern " + name + " is malformed");

@@ -48,11 +48,9 @@ final class ConfigUpload {
         for (Path template : templates) {
             String name = template.getFileName().toString();
             if (!names.add(name) || !name.equals(safe(name))) {
-                throw new IOException(
-                        template + ": give it a name of its own, of letters, digits and . - _");
+                throw new IOException(template + ": give it a name of its own, of letters, digits and . - _");
             }
-            PatientNode.check(
-                    template.toString(), putFile("/v1/alert-templates/" + name, template));
+            PatientNode.check(template.toString(), putFile("/v1/alert-templates/" + name, template));
         }
         JsonObject answer = put("/v1/alertmanager-config", file);
         report.uploaded(
@@ -70,17 +68,15 @@ final class ConfigUpload {
      * @param hasRoutes whether the node takes the place of its Alertmanager
      * @return its rule files by their names on the node
      */
-    Map<String, Path> prepare(ConfigFile file, boolean hasRoutes)
-            throws IOException, InterruptedException {
+    Map<String, Path> prepare(ConfigFile file, boolean hasRoutes) throws IOException, InterruptedException {
         Consumer<String> warnings = report.warningsOf(file.path());
         file.inline(JOBS, warnings);
         for (Path path : file.files("scrape_config_files", warnings)) {
             ConfigFile more = ConfigFile.read(path);
             more.inline(JOBS, warnings);
-            JsonNode known =
-                    file.tree().hasNonNull(JOBS)
-                            ? file.tree().get(JOBS)
-                            : file.tree().putArray(JOBS);
+            JsonNode known = file.tree().hasNonNull(JOBS)
+                    ? file.tree().get(JOBS)
+                    : file.tree().putArray(JOBS);
             if (more.tree().size() > 1
                     || !(known instanceof ArrayNode all)
                     || !(more.tree().path(JOBS) instanceof ArrayNode jobs)) {
@@ -102,7 +98,8 @@ final class ConfigUpload {
         Map<String, Path> named = new LinkedHashMap<>();
         for (Path file : files) {
             Path own = file.getFileName();
-            boolean isShared = files.stream().filter(other -> other.endsWith(own)).count() > 1;
+            boolean isShared =
+                    files.stream().filter(other -> other.endsWith(own)).count() > 1;
             String name = safe((isShared ? file.getParent().getFileName() + "-" : "") + own);
             if (named.put(name, file) != null) {
                 throw new IOException("two rule files would be called " + name + ": rename one");
@@ -112,8 +109,7 @@ final class ConfigUpload {
     }
 
     private static String safe(String name) {
-        return name.substring(Math.max(0, name.length() - NAME_CHARS_MAX))
-                .replaceAll("[^\\w.-]", "_");
+        return name.substring(Math.max(0, name.length() - NAME_CHARS_MAX)).replaceAll("[^\\w.-]", "_");
     }
 
     void prometheus(ConfigFile prepared) throws IOException, InterruptedException {
@@ -121,23 +117,18 @@ final class ConfigUpload {
         int jobs = answer.getJsonArray("jobs").size();
         report.uploaded(prepared.path(), answer, JsonObject.of("jobs", jobs));
         answer.getJsonArray("removed_jobs", new JsonArray())
-                .forEach(
-                        job -> report.warningsOf(prepared.path()).accept("removed the job " + job));
+                .forEach(job -> report.warningsOf(prepared.path()).accept("removed the job " + job));
     }
 
     /** A refused file does not stop the others. */
     void rules(Map<String, Path> files) throws IOException, InterruptedException {
         for (Map.Entry<String, Path> one : files.entrySet()) {
             Path file = one.getValue();
-            NodeApi.Response answer =
-                    node.send("PUT", "/v1/alert-rules/" + one.getKey(), YAML, ruleText(file));
+            NodeApi.Response answer = node.send("PUT", "/v1/alert-rules/" + one.getKey(), YAML, ruleText(file));
             if (!PatientNode.isRefusal(answer)) {
                 int groups = answer.json().getJsonArray("groups").size();
-                report.uploaded(
-                        file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups));
-            } else if (Files.readString(file)
-                    .lines()
-                    .allMatch(line -> line.matches("\\s*(#.*)?"))) {
+                report.uploaded(file, answer.json(), JsonObject.of("name", one.getKey(), "groups", groups));
+            } else if (Files.readString(file).lines().allMatch(line -> line.matches("\\s*(#.*)?"))) {
                 report.warningsOf(file).accept("it has no rules");
             } else {
                 report.refused(file + ": " + PatientNode.reason(answer));
@@ -149,29 +140,16 @@ final class ConfigUpload {
     private Buffer ruleText(Path file) throws IOException {
         // This charset keeps every byte.
         Matcher bounds = WHOLE_BOUND.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
-        String text =
-                bounds.replaceAll(
-                        bound -> {
-                            String either =
-                                    "%1$s%2$s~%3$s%4$s|%4$s[.]0%3$s"
-                                            .formatted(
-                                                    bound.group(1),
-                                                    bound.group(2).charAt(0),
-                                                    bound.group(3),
-                                                    bound.group(4));
-                            report.warningsOf(file)
-                                    .accept(
-                                            bound.group()
-                                                    + " is imported as "
-                                                    + either
-                                                    + ", since scrapes add .0");
-                            return Matcher.quoteReplacement(either);
-                        });
+        String text = bounds.replaceAll(bound -> {
+            String either = "%1$s%2$s~%3$s%4$s|%4$s[.]0%3$s"
+                    .formatted(bound.group(1), bound.group(2).charAt(0), bound.group(3), bound.group(4));
+            report.warningsOf(file).accept(bound.group() + " is imported as " + either + ", since scrapes add .0");
+            return Matcher.quoteReplacement(either);
+        });
         return Buffer.buffer(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    private NodeApi.Response putFile(String path, Path file)
-            throws IOException, InterruptedException {
+    private NodeApi.Response putFile(String path, Path file) throws IOException, InterruptedException {
         return node.send("PUT", path, YAML, Buffer.buffer(Files.readAllBytes(file)));
     }
 

@@ -67,12 +67,8 @@ final class HistoryCopy {
     /** A line for each reason for which the node refused samples. */
     List<String> refusals() {
         List<String> lines = new ArrayList<>();
-        refused.forEach(
-                (why, count) ->
-                        lines.add(
-                                why.startsWith("samples ")
-                                        ? count + " " + why
-                                        : "samples of " + count + " requests: " + why));
+        refused.forEach((why, count) -> lines.add(
+                why.startsWith("samples ") ? count + " " + why : "samples of " + count + " requests: " + why));
         return lines;
     }
 
@@ -92,8 +88,7 @@ final class HistoryCopy {
     }
 
     /** Copies the samples of a range, with both of its ends. */
-    void copy(long fromMillis, long toMillis, Optional<ProgressBar> bar)
-            throws IOException, InterruptedException {
+    void copy(long fromMillis, long toMillis, Optional<ProgressBar> bar) throws IOException, InterruptedException {
         for (long start = fromMillis; start <= toMillis; ) {
             long end = Math.min(toMillis, (start / WINDOW_MILLIS + 1) * WINDOW_MILLIS - 1);
             try {
@@ -102,24 +97,21 @@ final class HistoryCopy {
                 }
             } catch (IOException trouble) {
                 throw new IOException(
-                        trouble.getMessage() + "; go on with --from " + Instant.ofEpochMilli(start),
-                        trouble);
+                        trouble.getMessage() + "; go on with --from " + Instant.ofEpochMilli(start), trouble);
             }
             bar.ifPresent(one -> one.show("history", end - fromMillis, toMillis - fromMillis));
             start = end + 1;
         }
     }
 
-    private void window(String selector, RemoteRead read, long from, long to)
-            throws IOException, InterruptedException {
+    private void window(String selector, RemoteRead read, long from, long to) throws IOException, InterruptedException {
         Map<Set<String>, Map<String, Integer>> counts = new HashMap<>();
         source.series(
                 selector,
                 from,
                 to,
-                series ->
-                        counts.computeIfAbsent(read.own(series), first -> new TreeMap<>())
-                                .merge(series.getOrDefault("__name__", ""), 1, Integer::sum));
+                series -> counts.computeIfAbsent(read.own(series), first -> new TreeMap<>())
+                        .merge(series.getOrDefault("__name__", ""), 1, Integer::sum));
         for (Map.Entry<Set<String>, Map<String, Integer>> alike : counts.entrySet()) {
             List<String> metrics = new ArrayList<>();
             int series = 0;
@@ -137,8 +129,7 @@ final class HistoryCopy {
     }
 
     /** A metric with more series than a slice takes is read in shorter ranges. */
-    private void inParts(Slice slice, int series, long from, long to)
-            throws IOException, InterruptedException {
+    private void inParts(Slice slice, int series, long from, long to) throws IOException, InterruptedException {
         long millis = Math.max(1, WINDOW_MILLIS * sliceSeries / series);
         boolean fits = true;
         for (long start = from; start <= to; start += millis) {
@@ -149,12 +140,9 @@ final class HistoryCopy {
 
     /** Returns whether one response held the slice. */
     private boolean copy(Slice slice, long from, long to) throws IOException, InterruptedException {
-        Optional<byte[]> response =
-                source.read(slice.read().request(slice.metrics(), slice.own(), from, to));
+        Optional<byte[]> response = source.read(slice.read().request(slice.metrics(), slice.own(), from, to));
         Optional<List<RemoteRead.Write>> writes =
-                response.isEmpty()
-                        ? Optional.empty()
-                        : slice.read().writes(response.get(), slice.own());
+                response.isEmpty() ? Optional.empty() : slice.read().writes(response.get(), slice.own());
         if (writes.isPresent()) {
             for (RemoteRead.Write write : writes.get()) {
                 send(write);
@@ -162,8 +150,7 @@ final class HistoryCopy {
             return true;
         }
         if (from == to) {
-            throw new IOException(
-                    slice.metrics().get(0) + " has too many series: copy it in parts with --match");
+            throw new IOException(slice.metrics().get(0) + " has too many series: copy it in parts with --match");
         }
         long middle = from + (to - from) / 2;
         copy(slice, from, middle);
@@ -173,11 +160,7 @@ final class HistoryCopy {
 
     private void send(RemoteRead.Write write) throws IOException, InterruptedException {
         NodeApi.Response answer =
-                node.send(
-                        "POST",
-                        "/api/v1/write",
-                        "application/x-protobuf",
-                        Buffer.buffer(write.body()));
+                node.send("POST", "/api/v1/write", "application/x-protobuf", Buffer.buffer(write.body()));
         if (answer.status() == BAD_REQUEST) {
             String why = PatientNode.reason(answer);
             Matcher counted = COUNTED.matcher(why);

@@ -24,8 +24,7 @@ import java.util.Optional;
  */
 public final class PrometheusMove {
     private static final String CUTOVER = "windlass_import_cutover_timestamp_seconds";
-    private static final String CUTOVER_SAMPLE =
-            """
+    private static final String CUTOVER_SAMPLE = """
             {"resourceMetrics":[{"scopeMetrics":[{"metrics":[{"name":"%s","gauge":
             {"dataPoints":[{"timeUnixNano":"%s000000","asDouble":%se-3}]}}]}]}]}""";
 
@@ -49,8 +48,10 @@ public final class PrometheusMove {
             }
         }
         this.address = one(sources.stream().filter(PrometheusMove::isAddress).toList());
-        this.prometheus = one(files.stream().filter(file -> !file.isOfAlertmanager()).toList());
-        this.alertmanager = one(files.stream().filter(ConfigFile::isOfAlertmanager).toList());
+        this.prometheus =
+                one(files.stream().filter(file -> !file.isOfAlertmanager()).toList());
+        this.alertmanager =
+                one(files.stream().filter(ConfigFile::isOfAlertmanager).toList());
         if (address.isEmpty() && options.hasOneForHistory()) {
             throw new VerbFailure(ExitCode.USAGE, "options for history need the URL of Prometheus");
         }
@@ -70,36 +71,28 @@ public final class PrometheusMove {
 
     private static <T> Optional<T> one(List<T> all) throws VerbFailure {
         if (all.size() > 1) {
-            throw new VerbFailure(
-                    ExitCode.USAGE,
-                    "give at most one prometheus.yml, one alertmanager.yml and one URL");
+            throw new VerbFailure(ExitCode.USAGE, "give at most one prometheus.yml, one alertmanager.yml and one URL");
         }
         return all.stream().findFirst();
     }
 
     /** Does the move. */
-    public void run(NodeApi api, MoveReport report, ProgressBar bar)
-            throws IOException, InterruptedException {
+    public void run(NodeApi api, MoveReport report, ProgressBar bar) throws IOException, InterruptedException {
         PatientNode node = new PatientNode(api);
         Optional<HistoryCopy> history = history(node, report);
         ConfigUpload upload = new ConfigUpload(node, report, options.skipsUnsupported);
         Map<String, Path> rules =
-                prometheus.isEmpty()
-                        ? Map.of()
-                        : upload.prepare(prometheus.get(), alertmanager.isPresent());
+                prometheus.isEmpty() ? Map.of() : upload.prepare(prometheus.get(), alertmanager.isPresent());
         if (alertmanager.isPresent()) {
             upload.alertmanager(alertmanager.get());
         }
         boolean isScraping =
-                !PatientNode.isRefusal(
-                        node.send("GET", ConfigUpload.PROMETHEUS, NodeApi.JSON, Buffer.buffer()));
+                !PatientNode.isRefusal(node.send("GET", ConfigUpload.PROMETHEUS, NodeApi.JSON, Buffer.buffer()));
         if (history.isPresent() && (isScraping || prometheus.isPresent())) {
             history.get().continueInScrapes();
         }
         Optional<Long> end =
-                options.toMillis.isEmpty() && isScraping && history.isPresent()
-                        ? cutover(node)
-                        : options.toMillis;
+                options.toMillis.isEmpty() && isScraping && history.isPresent() ? cutover(node) : options.toMillis;
         long settled = end.orElse(System.currentTimeMillis() - SCRAPE_MILLIS);
         long from = options.fromMillis.orElse(0L);
         if (history.isPresent()) {
@@ -116,11 +109,10 @@ public final class PrometheusMove {
         if (history.isPresent()) {
             long to = end.orElse(now);
             history.get().copy(Math.max(from, settled + 1), to, Optional.empty());
-            report.result(
-                    new JsonObject()
-                            .put("samples", history.get().samples())
-                            .put("from", Instant.ofEpochMilli(from).toString())
-                            .put("to", Instant.ofEpochMilli(to).toString()));
+            report.result(new JsonObject()
+                    .put("samples", history.get().samples())
+                    .put("from", Instant.ofEpochMilli(from).toString())
+                    .put("to", Instant.ofEpochMilli(to).toString()));
             history.get().refusals().forEach(report::refused);
         }
         upload.rules(rules);
@@ -130,8 +122,7 @@ public final class PrometheusMove {
         if (address.isEmpty()) {
             return Optional.empty();
         }
-        PrometheusServer source =
-                new PrometheusServer(new SourceConnections(address.get(), options));
+        PrometheusServer source = new PrometheusServer(new SourceConnections(address.get(), options));
         HistoryCopy copy = new HistoryCopy(source, node, options.selectors);
         if (source.hidesHistograms()) {
             report.refused("native histograms, which Prometheus serves from 2.44 on: upgrade it");
@@ -139,22 +130,19 @@ public final class PrometheusMove {
         return Optional.of(copy);
     }
 
-    private static Optional<Long> cutover(PatientNode node)
-            throws IOException, InterruptedException {
+    private static Optional<Long> cutover(PatientNode node) throws IOException, InterruptedException {
         String path = "/api/v1/query?query=last_over_time(" + CUTOVER + "%5B10y%5D)";
-        JsonArray found =
-                PatientNode.check("the node", node.send("GET", path, NodeApi.JSON, Buffer.buffer()))
-                        .json()
-                        .getJsonObject("data")
-                        .getJsonArray("result");
+        JsonArray found = PatientNode.check("the node", node.send("GET", path, NodeApi.JSON, Buffer.buffer()))
+                .json()
+                .getJsonObject("data")
+                .getJsonArray("result");
         return found.isEmpty()
                 ? Optional.empty()
                 : Optional.of(found.getJsonObject(0).getJsonArray("value").getString(1))
                         .map(seconds -> Math.round(Double.parseDouble(seconds) * MILLIS));
     }
 
-    private static void noteCutover(PatientNode node, long millis)
-            throws IOException, InterruptedException {
+    private static void noteCutover(PatientNode node, long millis) throws IOException, InterruptedException {
         Buffer sample = Buffer.buffer(CUTOVER_SAMPLE.formatted(CUTOVER, millis, millis));
         PatientNode.check("the node", node.send("POST", "/v1/metrics", NodeApi.JSON, sample));
     }

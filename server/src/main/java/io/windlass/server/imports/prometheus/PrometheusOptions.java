@@ -46,15 +46,10 @@ public final class PrometheusOptions {
             description = "a file with a bearer token for Prometheus")
     Optional<Path> tokenFile = Optional.empty();
 
-    @Option(
-            names = "--source-cacert",
-            paramLabel = "FILE",
-            description = "the PEM file that verifies Prometheus")
+    @Option(names = "--source-cacert", paramLabel = "FILE", description = "the PEM file that verifies Prometheus")
     Optional<Path> authority = Optional.empty();
 
-    @Option(
-            names = "--skip-unsupported",
-            description = "leave out the members of prometheus.yml that the node lacks")
+    @Option(names = "--skip-unsupported", description = "leave out the members of prometheus.yml that the node lacks")
     boolean skipsUnsupported;
 
     boolean hasOneForHistory() {
@@ -68,10 +63,9 @@ public final class PrometheusOptions {
         @Override
         public Long convert(String text) {
             try {
-                OffsetDateTime time =
-                        text.contains("T")
-                                ? OffsetDateTime.parse(text)
-                                : LocalDate.parse(text).atStartOfDay().atOffset(ZoneOffset.UTC);
+                OffsetDateTime time = text.contains("T")
+                        ? OffsetDateTime.parse(text)
+                        : LocalDate.parse(text).atStartOfDay().atOffset(ZoneOffset.UTC);
                 return time.toInstant().toEpochMilli();
             } catch (DateTimeException | ArithmeticException malformed) {
                 throw new TypeConversionException("write 2026-01-31 or 2026-01-31T12:00:00Z");

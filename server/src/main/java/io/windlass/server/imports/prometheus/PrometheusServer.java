@@ -43,10 +43,7 @@ final class PrometheusServer {
     /** Before 2.44, Prometheus stores native histograms but leaves them out of remote read. */
     boolean hidesHistograms() throws IOException {
         return data("status/buildinfo").path("version").asText().matches("2\\.4[0-3]\\..*")
-                && data("status/flags")
-                        .path("enable-feature")
-                        .asText()
-                        .contains("native-histograms");
+                && data("status/flags").path("enable-feature").asText().contains("native-histograms");
     }
 
     /** The type of each metric that it scrapes. */
@@ -54,7 +51,8 @@ final class PrometheusServer {
         Map<String, String> types = new TreeMap<>();
         data("metadata")
                 .properties()
-                .forEach(one -> types.put(one.getKey(), one.getValue().at("/0/type").asText()));
+                .forEach(one ->
+                        types.put(one.getKey(), one.getValue().at("/0/type").asText()));
         return types;
     }
 
@@ -123,15 +121,11 @@ final class PrometheusServer {
             why = "give --source-login-file or --source-token-file";
         }
         return new IOException(
-                "Prometheus answers %s with %d: %s"
-                        .formatted(call.getURL().getPath(), status, why.strip()));
+                "Prometheus answers %s with %d: %s".formatted(call.getURL().getPath(), status, why.strip()));
     }
 
     private static String range(long fromMillis, long toMillis) {
-        return "start="
-                + Instant.ofEpochMilli(fromMillis)
-                + "&end="
-                + Instant.ofEpochMilli(toMillis);
+        return "start=" + Instant.ofEpochMilli(fromMillis) + "&end=" + Instant.ofEpochMilli(toMillis);
     }
 
     private static String encoded(String text) {

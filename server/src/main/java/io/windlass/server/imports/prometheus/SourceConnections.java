@@ -35,8 +35,7 @@ final class SourceConnections {
         if (!address.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
             throw new VerbFailure(
                     ExitCode.USAGE,
-                    "write Prometheus as http://host:port; a password goes into"
-                            + " --source-login-file");
+                    "write Prometheus as http://host:port; a password goes into" + " --source-login-file");
         }
         if (options.loginFile.isPresent() && options.tokenFile.isPresent()) {
             throw new VerbFailure(ExitCode.USAGE, "give Prometheus a login or a token, not both");
@@ -46,19 +45,15 @@ final class SourceConnections {
         } catch (IllegalArgumentException malformed) {
             throw new VerbFailure(ExitCode.USAGE, malformed.getMessage());
         }
-        this.authorization =
-                options.loginFile
-                        .map(file -> ValueFile.read("--source-login-file", file))
-                        .map(login -> login.getBytes(StandardCharsets.UTF_8))
-                        .map(login -> "Basic " + Base64.getEncoder().encodeToString(login))
-                        .or(() -> options.tokenFile.map(SourceConnections::bearer));
+        this.authorization = options.loginFile
+                .map(file -> ValueFile.read("--source-login-file", file))
+                .map(login -> login.getBytes(StandardCharsets.UTF_8))
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login))
+                .or(() -> options.tokenFile.map(SourceConnections::bearer));
         if (!authorization.orElse("").matches("[ -~]*")) {
             throw new VerbFailure(ExitCode.USAGE, "a bearer token is one word of ASCII");
         }
-        this.trust =
-                options.authority.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(trusting(options.authority.get()));
+        this.trust = options.authority.isEmpty() ? Optional.empty() : Optional.of(trusting(options.authority.get()));
     }
 
     private static String bearer(Path file) {
@@ -69,8 +64,7 @@ final class SourceConnections {
         try (InputStream in = Files.newInputStream(authority)) {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (Certificate one :
-                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 store.setCertificateEntry("authority-" + store.size(), one);
             }
             TrustManagerFactory trusted = TrustManagerFactory.getInstance("PKIX");
@@ -117,8 +111,7 @@ final class SourceConnections {
             call.connect();
             return call;
         } catch (IOException trouble) {
-            throw new IOException(
-                    "cannot reach Prometheus at " + api.getAuthority() + ": " + trouble, trouble);
+            throw new IOException("cannot reach Prometheus at " + api.getAuthority() + ": " + trouble, trouble);
         }
     }
 }

@@ -43,10 +43,11 @@ public final class FileEncoding {
         try {
             return of(file);
         } catch (UnclearFileException notUtf8) {
-            if (NOT_WESTERN.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find()) {
-                throw new UnclearFileException(
-                        "the text is neither UTF-8 nor Windows-1252. Save the file as"
-                                + " UTF-8, or name its encoding, such as --encoding windows-1251");
+            if (NOT_WESTERN
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .find()) {
+                throw new UnclearFileException("the text is neither UTF-8 nor Windows-1252. Save the file as"
+                        + " UTF-8, or name its encoding, such as --encoding windows-1251");
             }
             return Charset.forName("windows-1252");
         }

@@ -27,7 +27,9 @@ class AcrossNodesTest {
     private static final String FIRST = Slots.idIn(0, 0, 2);
     private static final String SECOND = Slots.idIn(0, 1, 2);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private JoinedCluster cluster;
 
     @BeforeEach
@@ -66,11 +68,10 @@ class AcrossNodesTest {
     /** T30: one partition writes the new format, the other that of the previous release. */
     @Test
     void aParticipantInTheOldFormatMakesATransferWaitAndSuchACoordinatorRefusesIt() {
-        assertFalse(
-                at("b").put("/v1/accounts/bank", Bodies.account("external"))
-                        .expect(201)
-                        .body()
-                        .contains("stripes"));
+        assertFalse(at("b").put("/v1/accounts/bank", Bodies.account("external"))
+                .expect(201)
+                .body()
+                .contains("stripes"));
         cluster.node("a").raiseFormat(1);
         String back = Bodies.transfer(SECOND, FIRST, "1.00", "back");
 
@@ -106,9 +107,7 @@ class AcrossNodesTest {
         upgrade();
         cluster.group(1).delay("b");
         cluster.group(2).delay("b");
-        at("c").put("/v1/accounts/bank", Bodies.account("external"))
-                .expect(201)
-                .has("/stripes", "2");
+        at("c").put("/v1/accounts/bank", Bodies.account("external")).expect(201).has("/stripes", "2");
         String away = Slots.partitionIndex(Slots.of(0, "bank"), 2) == 0 ? SECOND : FIRST;
         String body = Bodies.transfer("bank", away, "4.00", "t");
         Got first = at("c").post(TRANSFERS, body).expect(200);
@@ -134,8 +133,8 @@ class AcrossNodesTest {
         try (Purse purse = Purse.of(cluster.node("b").binaryPort(), "")) {
             for (int id = 0; id < 18; id++) {
                 String to = receivers.get(id % 3);
-                Purse.Result result =
-                        purse.transfer(List.of(new Purse.Order(id, "bank", to, 100))).get(0);
+                Purse.Result result = purse.transfer(List.of(new Purse.Order(id, "bank", to, 100)))
+                        .get(0);
                 String body = Bodies.transfer("bank", to, "1.00", new UUID(1, id).toString());
 
                 assertEquals(0, result.code());
@@ -154,10 +153,7 @@ class AcrossNodesTest {
     }
 
     private void begin() {
-        at("a").post(
-                        TRANSFERS,
-                        Bodies.transfer(FIRST, SECOND, "4.00", "t")
-                                .replace("}", ",\"wait\":\"decided\"}"))
+        at("a").post(TRANSFERS, Bodies.transfer(FIRST, SECOND, "4.00", "t").replace("}", ",\"wait\":\"decided\"}"))
                 .expect(202);
     }
 

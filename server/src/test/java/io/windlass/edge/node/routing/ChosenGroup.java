@@ -49,17 +49,16 @@ final class ChosenGroup {
         proposed.clear();
         isStuck = false;
         int now = term;
-        members.forEach(
-                (name, member) -> {
-                    if (name.equals(node)) {
-                        member.tell(listener -> listener.settled(now));
-                        member.tell(listener -> listener.leading(now));
-                    } else {
-                        member.tell(listener -> listener.following(Optional.empty()));
-                        member.tell(listener -> listener.settled(now));
-                        member.tell(listener -> listener.following(leader));
-                    }
-                });
+        members.forEach((name, member) -> {
+            if (name.equals(node)) {
+                member.tell(listener -> listener.settled(now));
+                member.tell(listener -> listener.leading(now));
+            } else {
+                member.tell(listener -> listener.following(Optional.empty()));
+                member.tell(listener -> listener.settled(now));
+                member.tell(listener -> listener.following(leader));
+            }
+        });
     }
 
     /** Leaves the group without a leader; proposed frames may still commit. */
@@ -209,17 +208,16 @@ final class ChosenGroup {
 
         private FrameLocation append(Frame frame) {
             Proposal events = frame.events;
-            LogFrameHeader header =
-                    new LogFrameHeader(
-                            LogFrameHeader.lengthFor(events.bytes().length),
-                            LogFrameHeader.Kind.EVENTS,
-                            frame.term,
-                            frame.term,
-                            events.count(),
-                            delivered + 1,
-                            events.firstSequence(),
-                            events.timeNanos(),
-                            delivered);
+            LogFrameHeader header = new LogFrameHeader(
+                    LogFrameHeader.lengthFor(events.bytes().length),
+                    LogFrameHeader.Kind.EVENTS,
+                    frame.term,
+                    frame.term,
+                    events.count(),
+                    delivered + 1,
+                    events.firstSequence(),
+                    events.timeNanos(),
+                    delivered);
             try {
                 FrameLocation place = log.append(header, events.bytes());
                 log.flush();

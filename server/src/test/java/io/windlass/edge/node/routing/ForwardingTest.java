@@ -23,7 +23,8 @@ class ForwardingTest {
     private static final String TRANSFERS = "/v1/transfers";
     private static final String BATCH = "/v1/transfers/batch";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aFollowerGivesTheVeryAnswersOfTheLeader() throws Exception {
@@ -85,26 +86,24 @@ class ForwardingTest {
         answers.add(http.post(TRANSFERS, transfer("t-4", "alice", "alice", "1.00")));
         answers.add(http.post("/v1/accounts/alice/limit", "{\"overdraft_limit\":\"1.005\"}"));
         answers.add(http.post("/v1/accounts/nobody/close", "{}"));
-        String several =
-                String.join(
-                        ",",
-                        transfer("t-5", "alice", "bank", "1.00"),
-                        transfer("t-5", "alice", "bank", "1.00"),
-                        transfer("t-6", "alice", "bank", "100.00"),
-                        transfer("t-7", "alice", "bank", "0.001"),
-                        transfer("t-8", "alice", "b\\u0061nk", "2.00"));
+        String several = String.join(
+                ",",
+                transfer("t-5", "alice", "bank", "1.00"),
+                transfer("t-5", "alice", "bank", "1.00"),
+                transfer("t-6", "alice", "bank", "100.00"),
+                transfer("t-7", "alice", "bank", "0.001"),
+                transfer("t-8", "alice", "b\\u0061nk", "2.00"));
         answers.add(http.post(BATCH, "{\"transfers\":[" + several + "]}"));
         answers.add(http.send("POST", BATCH, "application/x-ndjson", several.replace("},", "}\n")));
         List<String> told = new ArrayList<>();
         for (Got got : answers) {
-            told.add(
-                    got.status()
-                            + " "
-                            + got.header("Windlass-Position")
-                            + " "
-                            + got.header("Idempotency-Replayed")
-                            + " "
-                            + got.body());
+            told.add(got.status()
+                    + " "
+                    + got.header("Windlass-Position")
+                    + " "
+                    + got.header("Idempotency-Replayed")
+                    + " "
+                    + got.body());
         }
         told.add(packed(node));
         return told;
@@ -113,11 +112,10 @@ class ForwardingTest {
     /** The results of a frame with a transfer, its repetition and one that is too large. */
     private static String packed(JoinedNode node) throws IOException {
         try (Purse purse = Purse.of(node.binaryPort(), "")) {
-            List<Order> orders =
-                    List.of(
-                            new Order(1, "bank", "alice", 500),
-                            new Order(1, "bank", "alice", 500),
-                            new Order(2, "alice", "bank", 50_000));
+            List<Order> orders = List.of(
+                    new Order(1, "bank", "alice", 500),
+                    new Order(1, "bank", "alice", 500),
+                    new Order(2, "alice", "bank", 50_000));
             return purse.transfer(orders).stream()
                     .map(result -> HexFormat.of().formatHex(BinaryClient.bytes(result.bytes())))
                     .collect(Collectors.joining("\n"));

@@ -20,7 +20,8 @@ class FreshnessTest {
     private static final String ALICE = "/v1/accounts/alice";
     private static final String TRIAL = "/v1/audit/trial-balance";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aSessionSeesItsOwnWritesOnEveryNode() throws Exception {
@@ -30,8 +31,7 @@ class FreshnessTest {
             String position = openAlice(cluster);
             // when
             CompletableFuture<Got> byField = startGet(late, ALICE + "?position=" + position);
-            CompletableFuture<Got> byHeader =
-                    late.startGet(ALICE, "Windlass-Position", "7:1, " + position);
+            CompletableFuture<Got> byHeader = late.startGet(ALICE, "Windlass-Position", "7:1, " + position);
             CompletableFuture<Got> scan = startGet(late, TRIAL + "?position=" + position);
             // then
             late.get(ALICE).expect(404);
@@ -78,8 +78,7 @@ class FreshnessTest {
         try (JoinedCluster cluster = new JoinedCluster(directory, 1)) {
             Client http = cluster.node("a").client();
             for (String query : new String[] {"consistency=maybe", "position=1", "position=a:b"}) {
-                http.get(ALICE + "?" + query)
-                        .problem(400, "invalid-field", "not-executed", "never");
+                http.get(ALICE + "?" + query).problem(400, "invalid-field", "not-executed", "never");
             }
             http.startGet(ALICE, "Windlass-Position", "x")
                     .join()
@@ -97,8 +96,10 @@ class FreshnessTest {
             client.hello("").expect(BinaryClient.HELLO_REPLY);
             // when
             String body = "{\"account_id\":\"alice\",\"position\":\"" + position + "\"";
-            ByteBuffer good = client.call(102, body + ",\"consistency\":\"strong\"}").payload();
-            ByteBuffer bad = client.call(102, body + ",\"consistency\":\"weak\"}").payload();
+            ByteBuffer good =
+                    client.call(102, body + ",\"consistency\":\"strong\"}").payload();
+            ByteBuffer bad =
+                    client.call(102, body + ",\"consistency\":\"weak\"}").payload();
             // then
             assertEquals(200, good.getShort(0), () -> text(good));
             assertEquals(400, bad.getShort(0), () -> text(bad));

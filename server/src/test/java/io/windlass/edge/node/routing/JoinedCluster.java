@@ -23,15 +23,13 @@ final class JoinedCluster implements AutoCloseable {
     }
 
     /** With another wait budget of commands and reads. */
-    JoinedCluster(Path directory, int partitions, long waitNanos)
-            throws IOException, InterruptedException {
+    JoinedCluster(Path directory, int partitions, long waitNanos) throws IOException, InterruptedException {
         for (int i = 0; i < partitions; i++) {
             groups.add(new ChosenGroup());
         }
         for (String name : List.of("a", "b", "c")) {
             Path own = directory.resolve(name);
-            JoinedNode node =
-                    new JoinedNode(name, own, groups, peers.of(name), leaders.of(name), waitNanos);
+            JoinedNode node = new JoinedNode(name, own, groups, peers.of(name), leaders.of(name), waitNanos);
             nodes.put(name, node);
             peers.join(name, node);
         }

@@ -84,13 +84,7 @@ final class JoinedNode implements AutoCloseable {
     private final HttpVerticle http;
     private final BinaryVerticle binary;
 
-    JoinedNode(
-            String name,
-            Path files,
-            List<ChosenGroup> groups,
-            PeerCalls peers,
-            Directory directory,
-            long waitNanos)
+    JoinedNode(String name, Path files, List<ChosenGroup> groups, PeerCalls peers, Directory directory, long waitNanos)
             throws IOException {
         this.name = name;
         this.directory = directory;
@@ -104,85 +98,64 @@ final class JoinedNode implements AutoCloseable {
         service.join(
                 peers,
                 FEATURES,
-                number ->
-                        partitions.stream()
-                                .filter(one -> one.settings().number() == number)
-                                .findFirst(),
+                number -> partitions.stream()
+                        .filter(one -> one.settings().number() == number)
+                        .findFirst(),
                 new Relays.Budget(new MemoryPool("replies", Integer.MAX_VALUE)));
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
         OpenConnections all = new OpenConnections();
         Callers callers = new Callers(List.of(), () -> Quota.UNLIMITED);
-        SharedHttp shared =
-                SharedHttp.of(
-                        registry,
-                        callers,
-                        new MemoryPool("requests", settings.sizes().bodies()),
-                        all);
+        SharedHttp shared = SharedHttp.of(
+                registry, callers, new MemoryPool("requests", settings.sizes().bodies()), all);
         http = new HttpVerticle(settings, FEATURES, service, new Ready(), shared);
-        binary =
-                new BinaryVerticle(
-                        new BinarySettings(
-                                new Address("127.0.0.1", 0),
-                                Optional.empty(),
-                                settings.sizes().body(),
-                                BinarySettings.CREDIT,
-                                settings.sizes().bounds(),
-                                new BinaryTimes(LONG, LONG, LONG)),
-                        FEATURES,
-                        service,
-                        SharedBinary.of(
-                                registry,
-                                callers,
-                                all,
-                                shared.bodies(),
-                                ReplyRoom.of(new MemoryPool("replies", 1 << 26))));
+        binary = new BinaryVerticle(
+                new BinarySettings(
+                        new Address("127.0.0.1", 0),
+                        Optional.empty(),
+                        settings.sizes().body(),
+                        BinarySettings.CREDIT,
+                        settings.sizes().bounds(),
+                        new BinaryTimes(LONG, LONG, LONG)),
+                FEATURES,
+                service,
+                SharedBinary.of(
+                        registry, callers, all, shared.bodies(), ReplyRoom.of(new MemoryPool("replies", 1 << 26))));
         vertx.deployVerticle(http).await();
         vertx.deployVerticle(binary).await();
     }
 
     private PartitionVerticle partition(int number, ChosenGroup group, long waitNanos) {
         LogSettings log =
-                new LogSettings(
-                        "partitions/" + number,
-                        number,
-                        SEGMENT_BYTES,
-                        SEGMENT_BYTES / 4,
-                        SEGMENT_BYTES);
+                new LogSettings("partitions/" + number, number, SEGMENT_BYTES, SEGMENT_BYTES / 4, SEGMENT_BYTES);
         Limits usual = Limits.DEFAULT;
-        Limits limits =
-                new Limits(
-                        COMMANDS_MAX,
-                        FRAME_EVENTS,
-                        SEGMENT_BYTES / 16,
-                        2,
-                        waitNanos,
-                        usual.state());
+        Limits limits = new Limits(COMMANDS_MAX, FRAME_EVENTS, SEGMENT_BYTES / 16, 2, waitNanos, usual.state());
         LoopVerticle raft = new LoopVerticle(Pinning.off());
         LoopVerticle reader = new LoopVerticle(Pinning.off());
-        vertx.deployVerticle(raft, LoopVerticle.oneThread(name + "-raft-" + number)).await();
-        vertx.deployVerticle(reader, LoopVerticle.oneThread(name + "-reader-" + number)).await();
-        PartitionVerticle partition =
-                new PartitionVerticle(
-                        new NodeResources(
-                                disk,
-                                new Still(),
-                                () -> 1,
-                                Pinning.off(),
-                                any -> ReplicaLink.NONE,
-                                directory,
-                                none -> List.of()),
-                        raft,
-                        reader,
-                        reader,
-                        new PartitionSettings(
-                                "money",
-                                Stream.concat(FEATURES.stream(), Stream.of(FormatFeature.ONLY))
-                                        .toList(),
-                                new RaftSettings(name, List.of("a", "b", "c"), log, 1_000),
-                                limits),
-                        new Watch(number),
-                        group::join);
+        vertx.deployVerticle(raft, LoopVerticle.oneThread(name + "-raft-" + number))
+                .await();
+        vertx.deployVerticle(reader, LoopVerticle.oneThread(name + "-reader-" + number))
+                .await();
+        PartitionVerticle partition = new PartitionVerticle(
+                new NodeResources(
+                        disk,
+                        new Still(),
+                        () -> 1,
+                        Pinning.off(),
+                        any -> ReplicaLink.NONE,
+                        directory,
+                        none -> List.of()),
+                raft,
+                reader,
+                reader,
+                new PartitionSettings(
+                        "money",
+                        Stream.concat(FEATURES.stream(), Stream.of(FormatFeature.ONLY))
+                                .toList(),
+                        new RaftSettings(name, List.of("a", "b", "c"), log, 1_000),
+                        limits),
+                new Watch(number),
+                group::join);
         vertx.deployVerticle(partition).await();
         return partition;
     }
@@ -204,12 +177,7 @@ final class JoinedNode implements AutoCloseable {
         CompletableFuture<Object> raised = new CompletableFuture<>();
         partitions
                 .get(partition - 1)
-                .send(
-                        here ->
-                                here.submit(
-                                        FormatFeature.ONLY,
-                                        new RaiseFormat(FormatFeature.NEWEST),
-                                        raised::complete));
+                .send(here -> here.submit(FormatFeature.ONLY, new RaiseFormat(FormatFeature.NEWEST), raised::complete));
         raised.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
     }
 

@@ -50,8 +50,7 @@ final class JoinedPeers {
             }
 
             @Override
-            public void call(
-                    String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+            public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
                 calls.incrementAndGet();
                 if (cut.contains(node)) {
                     onAnswer.accept(Optional.empty());
@@ -64,14 +63,13 @@ final class JoinedPeers {
                 synchronized (open) {
                     open.add(onAnswer);
                 }
-                Consumer<byte[]> way =
-                        bytes -> {
-                            if (muffled.contains(node)) {
-                                lost.incrementAndGet();
-                            } else {
-                                answer(onAnswer, garbled.contains(node) ? GARBAGE : bytes);
-                            }
-                        };
+                Consumer<byte[]> way = bytes -> {
+                    if (muffled.contains(node)) {
+                        lost.incrementAndGet();
+                    } else {
+                        answer(onAnswer, garbled.contains(node) ? GARBAGE : bytes);
+                    }
+                };
                 nodes.get(node).run(() -> servers.get(node).serve(name, joined(request), way));
             }
 

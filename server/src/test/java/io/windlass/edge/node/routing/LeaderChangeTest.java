@@ -24,7 +24,8 @@ class LeaderChangeTest {
     private static final String TRANSFERS = "/v1/transfers";
     private static final String BATCH = "/v1/transfers/batch";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void whatTheOldLeaderDidNotCommitTheNextOneExecutes() throws Exception {
@@ -85,12 +86,9 @@ class LeaderChangeTest {
         try (JoinedCluster cluster = funded()) {
             // given
             cluster.peers.muffle("a");
-            CompletableFuture<Got> freeze =
-                    cluster.node("b")
-                            .client()
-                            .startPost(
-                                    "/v1/accounts/alice/freeze",
-                                    "{\"direction\":\"debit\",\"reason\":\"lost\"}");
+            CompletableFuture<Got> freeze = cluster.node("b")
+                    .client()
+                    .startPost("/v1/accounts/alice/freeze", "{\"direction\":\"debit\",\"reason\":\"lost\"}");
             Await.until(() -> cluster.peers.muffled() == 1);
             // when
             cluster.group(1).lead("c");
@@ -154,9 +152,7 @@ class LeaderChangeTest {
             cluster.node("b").client().put(bob, Bodies.account("customer")).expect(201);
             // when
             CompletableFuture<Got> freeze =
-                    cluster.node("a")
-                            .client()
-                            .startPost(bob + "/freeze", "{\"direction\":\"debit\"}");
+                    cluster.node("a").client().startPost(bob + "/freeze", "{\"direction\":\"debit\"}");
             Await.until(() -> group.isAsking("a") || freeze.isDone());
             group.wake("a");
             // then
@@ -170,8 +166,7 @@ class LeaderChangeTest {
             // given
             cluster.group(1).loseLeader();
             String path = "/v1/accounts/alice/balance?consistency=";
-            CompletableFuture<Got> read =
-                    cluster.node("c").client().startGet(path + "strong", "Accept", "*/*");
+            CompletableFuture<Got> read = cluster.node("c").client().startGet(path + "strong", "Accept", "*/*");
             cluster.node("c").client().get(path + "eventual").expect(200);
             assertFalse(read.isDone());
             // when
@@ -186,10 +181,9 @@ class LeaderChangeTest {
         try (JoinedCluster cluster = funded()) {
             // given as many transfers at the leader as it takes
             cluster.group(1).stick();
-            String items =
-                    IntStream.range(0, JoinedNode.COMMANDS_MAX)
-                            .mapToObj(i -> Bodies.transfer("bank", "alice", "1.00", "m-" + i))
-                            .collect(Collectors.joining(","));
+            String items = IntStream.range(0, JoinedNode.COMMANDS_MAX)
+                    .mapToObj(i -> Bodies.transfer("bank", "alice", "1.00", "m-" + i))
+                    .collect(Collectors.joining(","));
             CompletableFuture<Got> batch =
                     cluster.node("a").client().startPost(BATCH, "{\"transfers\":[" + items + "]}");
             Await.until(() -> cluster.group(1).stuck() > 0);
@@ -237,21 +231,15 @@ class LeaderChangeTest {
         try (JoinedCluster cluster = funded();
                 Purse purse = Purse.of(cluster.node("b").binaryPort(), "")) {
             // given
-            String items =
-                    Bodies.transfer("bank", "alice", "1.00", "t-1")
-                            + ","
-                            + Bodies.transfer("bank", "alice", "2.00", "t-2");
+            String items = Bodies.transfer("bank", "alice", "1.00", "t-1")
+                    + ","
+                    + Bodies.transfer("bank", "alice", "2.00", "t-2");
             transfer(purse, new Order(1, "bank", "alice", 100));
             cluster.group(1).stick();
             CompletableFuture<Got> batch =
                     cluster.node("b").client().startPost(BATCH, "{\"transfers\":[" + items + "]}");
-            CompletableFuture<List<Purse.Result>> frame =
-                    CompletableFuture.supplyAsync(
-                            () ->
-                                    transfer(
-                                            purse,
-                                            new Order(1, "bank", "alice", 100),
-                                            new Order(2, "bank", "alice", 100)));
+            CompletableFuture<List<Purse.Result>> frame = CompletableFuture.supplyAsync(
+                    () -> transfer(purse, new Order(1, "bank", "alice", 100), new Order(2, "bank", "alice", 100)));
             Await.until(() -> cluster.group(1).stuck() == 3);
             // when
             cluster.group(1).lead("b");
@@ -276,11 +264,8 @@ class LeaderChangeTest {
         return cluster;
     }
 
-    private static CompletableFuture<Got> start(
-            JoinedCluster cluster, String node, String id, String amount) {
-        return cluster.node(node)
-                .client()
-                .startPost(TRANSFERS, Bodies.transfer("bank", "alice", amount, id));
+    private static CompletableFuture<Got> start(JoinedCluster cluster, String node, String id, String amount) {
+        return cluster.node(node).client().startPost(TRANSFERS, Bodies.transfer("bank", "alice", amount, id));
     }
 
     private static List<Purse.Result> transfer(Purse purse, Order... orders) {

@@ -20,13 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 class OlderNodeTest {
     private static final String HOOK = "{\"url\":\"https://shop.example/\",\"events\":[\"a.b\"]}";
     private static final String NAMED = "{\"name\":\"Quay\",\"currency\":\"USD\"";
-    private static final List<Function<Client, Got>> NEW_SYSTEMS =
-            List.of(
-                    http -> http.put("/v1/webhooks/w1", HOOK),
-                    http -> http.put("/v1/sellers/s1", NAMED + "}"),
-                    http -> http.put("/v1/hotels/h1", NAMED + ",\"time_zone\":\"UTC\"}"));
+    private static final List<Function<Client, Got>> NEW_SYSTEMS = List.of(
+            http -> http.put("/v1/webhooks/w1", HOOK),
+            http -> http.put("/v1/sellers/s1", NAMED + "}"),
+            http -> http.put("/v1/hotels/h1", NAMED + ",\"time_zone\":\"UTC\"}"));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private JoinedCluster cluster;
 
     @BeforeEach
@@ -49,7 +50,8 @@ class OlderNodeTest {
             NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at(node))));
         }
         assertEquals(before, position());
-        at("b").post("/v1/transfers", Bodies.transfer("bank", "ann", "1.00", "t")).expect(200);
+        at("b").post("/v1/transfers", Bodies.transfer("bank", "ann", "1.00", "t"))
+                .expect(200);
     }
 
     @Test
@@ -88,8 +90,6 @@ class OlderNodeTest {
     }
 
     private static void assertTooNew(Got answer) {
-        answer.expect(503)
-                .has("/outcome", "not-executed")
-                .has("/detail", FormatFeature.TOO_NEW.detail());
+        answer.expect(503).has("/outcome", "not-executed").has("/detail", FormatFeature.TOO_NEW.detail());
     }
 }

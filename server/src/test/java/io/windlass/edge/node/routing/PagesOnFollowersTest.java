@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A browser sends no positions, so a page must show everything that was acknowledged. */
 class PagesOnFollowersTest {
-    private static final String PAYMENT =
-            """
+    private static final String PAYMENT = """
             {"payment_id": "p", "buyer": "u", "return_url": "https://shop.example/thanks",
              "orders": [{"order_id": "o", "seller_id": "s", "amount": "30.00", "currency": "USD"}]}
             """;
@@ -26,12 +25,12 @@ class PagesOnFollowersTest {
             cluster.node("a").raiseFormat(1);
             group.delay("b");
             Client leader = cluster.node("a").client();
-            leader.put("/v1/sellers/s", "{\"name\":\"Books\",\"currency\":\"USD\"}").expect(201);
+            leader.put("/v1/sellers/s", "{\"name\":\"Books\",\"currency\":\"USD\"}")
+                    .expect(201);
             String url = leader.post("/v1/payments", PAYMENT).expect(201).at("/checkout_url");
             // when the buyer's browser asks node b
             String path = url.substring(url.indexOf("/sandbox/"));
-            CompletableFuture<Got> page =
-                    cluster.node("b").client().startGet(path, "Accept", "text/html");
+            CompletableFuture<Got> page = cluster.node("b").client().startGet(path, "Accept", "text/html");
             Await.until(() -> group.isAsking("b") || page.isDone());
             group.catchUp("b");
             // then

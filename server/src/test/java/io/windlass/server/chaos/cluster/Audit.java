@@ -47,8 +47,7 @@ final class Audit {
             }
             nextTold();
         } else {
-            history.find(
-                    Kind.DOUBLED, event.id(), "is at " + event.position() + ", nobody was told so");
+            history.find(Kind.DOUBLED, event.id(), "is at " + event.position() + ", nobody was told so");
         }
     }
 
@@ -76,8 +75,7 @@ final class Audit {
 
     private void shown(Look look, long cents) {
         if (cents != look.cents()) {
-            history.find(
-                    Kind.WRONG, look.account(), "had " + cents + ", and " + look + " was shown");
+            history.find(Kind.WRONG, look.account(), "had " + cents + ", and " + look + " was shown");
         }
     }
 

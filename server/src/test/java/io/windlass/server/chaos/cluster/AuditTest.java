@@ -98,10 +98,9 @@ class AuditTest {
     private void assertFound(String... expected) {
         Audit.compare(history, log, look -> 500);
         List<Finding> findings = history.findings();
-        Set<String> found =
-                findings.stream()
-                        .map(finding -> finding.kind() + " " + finding.subject())
-                        .collect(Collectors.toSet());
+        Set<String> found = findings.stream()
+                .map(finding -> finding.kind() + " " + finding.subject())
+                .collect(Collectors.toSet());
         assertEquals(Set.of(expected), found, findings::toString);
     }
 }

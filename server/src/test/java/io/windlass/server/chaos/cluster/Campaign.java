@@ -55,8 +55,7 @@ final class Campaign implements AutoCloseable {
     private long openBranches = -1;
 
     /** Prepares new nodes with all their files in {@code directory}. */
-    Campaign(Path directory, long seed, int partitions, int customers)
-            throws IOException, InterruptedException {
+    Campaign(Path directory, long seed, int partitions, int customers) throws IOException, InterruptedException {
         this.random = new Random(seed);
         this.partitions = partitions;
         this.customers = customers;
@@ -109,10 +108,9 @@ final class Campaign implements AutoCloseable {
         if (openBranches > 0) {
             history.find(Kind.WRONG, "branches", openBranches + " are open a minute after healing");
         }
-        long[] ends =
-                IntStream.rangeClosed(1, partitions)
-                        .mapToLong(partition -> Likeness.await(cluster, partition))
-                        .toArray();
+        long[] ends = IntStream.rangeClosed(1, partitions)
+                .mapToLong(partition -> Likeness.await(cluster, partition))
+                .toArray();
         look();
         cluster.run("stop");
         audit(ends);
@@ -138,11 +136,8 @@ final class Campaign implements AutoCloseable {
         Audit.compare(
                 history,
                 events,
-                look ->
-                        model.posted(
-                                look.account(),
-                                Positions.partition(look.position()),
-                                Positions.sequence(look.position())));
+                look -> model.posted(
+                        look.account(), Positions.partition(look.position()), Positions.sequence(look.position())));
     }
 
     /** The transfers and reservations that stayed open after healing; -1 if the run broke off. */
@@ -159,8 +154,7 @@ final class Campaign implements AutoCloseable {
     private void findBugs(int node) throws IOException {
         Path words = cluster.data(node).resolveSibling(node + ".log");
         try (Stream<String> lines = Files.lines(words)) {
-            lines.filter(NodeBugs::isReportedIn)
-                    .forEach(line -> history.find(Kind.WRONG, "node " + node, line));
+            lines.filter(NodeBugs::isReportedIn).forEach(line -> history.find(Kind.WRONG, "node " + node, line));
         }
     }
 
@@ -199,8 +193,9 @@ final class Campaign implements AutoCloseable {
     }
 
     private void begin(Load load) {
-        List<URI> nodes =
-                cluster.nodes().stream().map(node -> cluster.client(node).base()).toList();
+        List<URI> nodes = cluster.nodes().stream()
+                .map(node -> cluster.client(node).base())
+                .toList();
         for (int i = 0; i < customers; i++) {
             Random own = new Random(random.nextLong());
             load.add(
@@ -233,8 +228,7 @@ final class Campaign implements AutoCloseable {
         LockSupport.parkNanos(Math.min(next, end) - System.nanoTime());
     }
 
-    private void befall(String name, Duration longest, Consumer<String> onAccident)
-            throws IOException {
+    private void befall(String name, Duration longest, Consumer<String> onAccident) throws IOException {
         Accident accident = accidents.named(name);
         availability.befell(name, accident.leavesMajority(), System.nanoTime());
         String victims = accident.begin(random);

@@ -19,7 +19,8 @@ class ClusterChaosIT {
     private static final Duration PERIOD = Duration.ofSeconds(4);
     private static final long SEED = 20_261_217;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void threeNodesInTroubleLoseNothingAndDoubleNothing() throws Exception {

@@ -18,30 +18,28 @@ import java.util.stream.Stream;
  * arguments.
  */
 public final class ClusterChaosMain {
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             usage: scripts/chaos --nodes 3 [--minutes M | --cycles N] [--period SECONDS] [--seed S]
                                  [--partitions N (1)] [--customers N (120, 2.5 requests/s each)]
             An accident befalls three nodes under load every 30 seconds, for M minutes (30); or N
             times one or two are killed. Then all nodes are compared with what clients know.\
             """;
 
-    private static final Map<String, Long> USUAL =
-            Map.of(
-                    "--nodes",
-                    3L,
-                    "--minutes",
-                    30L,
-                    "--cycles",
-                    0L,
-                    "--grow",
-                    0L,
-                    "--period",
-                    30L,
-                    "--partitions",
-                    1L,
-                    "--customers",
-                    120L);
+    private static final Map<String, Long> USUAL = Map.of(
+            "--nodes",
+            3L,
+            "--minutes",
+            30L,
+            "--cycles",
+            0L,
+            "--grow",
+            0L,
+            "--period",
+            30L,
+            "--partitions",
+            1L,
+            "--customers",
+            120L);
 
     private ClusterChaosMain() {}
 
@@ -54,9 +52,7 @@ public final class ClusterChaosMain {
     private static Plan plan(Map<String, Long> options) {
         int cycles = Math.toIntExact(options.get("--cycles"));
         Duration length = Duration.ofMinutes(options.get("--minutes"));
-        return cycles > 0
-                ? Plan.kills(cycles)
-                : Plan.of(length, Duration.ofSeconds(options.get("--period")));
+        return cycles > 0 ? Plan.kills(cycles) : Plan.of(length, Duration.ofSeconds(options.get("--period")));
     }
 
     private static boolean run(Map<String, Long> options) throws Exception {
@@ -69,12 +65,11 @@ public final class ClusterChaosMain {
         Instant start = Instant.now();
         Path directory = Files.createTempDirectory("windlass-chaos-");
         boolean passed = false;
-        try (Campaign campaign =
-                new Campaign(
-                        directory,
-                        options.get("--seed"),
-                        Math.toIntExact(options.get("--partitions")),
-                        Math.toIntExact(options.get("--customers")))) {
+        try (Campaign campaign = new Campaign(
+                directory,
+                options.get("--seed"),
+                Math.toIntExact(options.get("--partitions")),
+                Math.toIntExact(options.get("--customers")))) {
             try {
                 if (options.get("--grow") > 0) {
                     campaign.grow(ClusterChaosMain::say);

@@ -22,8 +22,7 @@ record Deal(String path, String body, Order order, int partition, Optional<Deal>
         int partition = orders.partition(order);
         Deal transfer = of(Bodies.TRANSFER_PATH, order.body(), order, partition);
         return switch (orders.areAcross() ? random.nextInt(6) : 0) {
-            case 1 ->
-                    of(Bodies.TRANSFER_PATH, with(order, "\"strategy\":\"tcc\""), order, partition);
+            case 1 -> of(Bodies.TRANSFER_PATH, with(order, "\"strategy\":\"tcc\""), order, partition);
             case 2 -> transfer.then(reversal(orders, order, orders.next(random).id()));
             case 3 -> group(orders, order, random);
             case 4 -> hold(orders, order, random);
@@ -33,34 +32,27 @@ record Deal(String path, String body, Order order, int partition, Optional<Deal>
 
     private static Deal reversal(Orders orders, Order original, String id) {
         Order back = new Order(original.to(), original.from(), original.cents(), id);
-        return of(
-                "/v1/transfers/" + original.id() + "/reverse",
-                step(original, id),
-                back,
-                orders.partition(back));
+        return of("/v1/transfers/" + original.id() + "/reverse", step(original, id), back, orders.partition(back));
     }
 
     private static Deal group(Orders orders, Order first, Random random) {
-        String body =
-                "{\"transaction_id\":\"%s\",\"legs\":[%s,%s,%s]}"
-                        .formatted(
-                                first.id(),
-                                first.leg(),
-                                orders.next(random).leg(),
-                                orders.next(random).leg());
+        String body = "{\"transaction_id\":\"%s\",\"legs\":[%s,%s,%s]}"
+                .formatted(
+                        first.id(),
+                        first.leg(),
+                        orders.next(random).leg(),
+                        orders.next(random).leg());
         return of("/v1/transfers/group", body, first, orders.partition(first));
     }
 
     /** A hold that is captured, voided, or left to expire. */
     private static Deal hold(Orders orders, Order order, Random random) {
         int partition = orders.partition(order.from());
-        Deal hold =
-                of("/v1/holds", with(order, "\"expires_in\":" + HOLD_SECONDS), order, partition);
-        Order end = new Order(order.from(), order.to(), order.cents(), orders.next(random).id());
+        Deal hold = of("/v1/holds", with(order, "\"expires_in\":" + HOLD_SECONDS), order, partition);
+        Order end = new Order(
+                order.from(), order.to(), order.cents(), orders.next(random).id());
         String path = "/v1/holds/" + order.id() + (random.nextBoolean() ? "/capture" : "/void");
-        return random.nextInt(3) == 0
-                ? hold
-                : hold.then(of(path, step(order, end.id()), end, partition));
+        return random.nextInt(3) == 0 ? hold : hold.then(of(path, step(order, end.id()), end, partition));
     }
 
     private static Deal of(String path, String body, Order order, int partition) {

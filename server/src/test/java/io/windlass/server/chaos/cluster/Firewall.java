@@ -49,17 +49,7 @@ final class Firewall implements Accident {
     }
 
     private void drop(String side, int port) throws IOException {
-        List<String> rule =
-                List.of(
-                        "INPUT",
-                        "-i",
-                        "lo",
-                        "-p",
-                        "tcp",
-                        side,
-                        Integer.toString(port),
-                        "-j",
-                        "DROP");
+        List<String> rule = List.of("INPUT", "-i", "lo", "-p", "tcp", side, Integer.toString(port), "-j", "DROP");
         rules.add(rule);
         if (!iptables("-I", rule)) {
             throw new IOException("the firewall does not take " + rule);
@@ -71,11 +61,10 @@ final class Firewall implements Accident {
         List<String> command = new ArrayList<>(List.of("iptables", "-w", action));
         command.addAll(rule);
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return process.onExit().join().exitValue() == 0;
         } catch (IOException missing) {
             return false;

@@ -25,17 +25,10 @@ record Growth(Cluster cluster, Random random, Availability availability, Consume
         kill(1 + random.nextInt(3));
         say.accept(cluster.run("rebalance"));
         List<String> all =
-                cluster
-                        .client(1)
-                        .get("/v1/cluster")
-                        .json()
-                        .path("partitions")
-                        .findValues("replicas")
-                        .stream()
+                cluster.client(1).get("/v1/cluster").json().path("partitions").findValues("replicas").stream()
                         .map(Object::toString)
                         .toList();
-        if (IntStream.rangeClosed(1, NODES)
-                .anyMatch(node -> !all.toString().contains("\"" + node + "\""))) {
+        if (IntStream.rangeClosed(1, NODES).anyMatch(node -> !all.toString().contains("\"" + node + "\""))) {
             throw new AssertionError("a node has no replica: " + all);
         }
         for (int node = NODES; node > 3; node--) {
@@ -56,11 +49,10 @@ record Growth(Cluster cluster, Random random, Availability availability, Consume
 
     private void kill(int node) throws IOException {
         LockSupport.parkNanos(Duration.ofMillis(random.nextInt(DOWN_MILLIS_MAX)).toNanos());
-        say.accept(
-                "node "
-                        + node
-                        + " is killed, moves: "
-                        + cluster.client(1).get("/v1/cluster").json().path("moves"));
+        say.accept("node "
+                + node
+                + " is killed, moves: "
+                + cluster.client(1).get("/v1/cluster").json().path("moves"));
         availability.befell("kill-while-moving", true, System.nanoTime());
         cluster.run("kill", Integer.toString(node));
         cluster.run("restart", Integer.toString(node));

@@ -15,7 +15,9 @@ final class Likeness {
 
     /** Waits until all nodes have the same rows and position; returns that position. */
     static long await(Cluster cluster, int partition) {
-        Await.until(() -> digests(cluster, partition), all -> all.stream().distinct().count() == 1);
+        Await.until(
+                () -> digests(cluster, partition),
+                all -> all.stream().distinct().count() == 1);
         String position =
                 cluster.client(1).get("/v1/audit/digest?partition=" + partition).at("/position");
         return Positions.of(position);
@@ -42,11 +44,10 @@ final class Likeness {
         }
         long open = Long.parseLong(transit.at("/total"));
         for (JsonNode account : accounts.json().at("/accounts")) {
-            open +=
-                    account.at("/held").asText().equals("0.00")
-                                    && account.at("/incoming").asText().equals("0.00")
-                            ? 0
-                            : 1;
+            open += account.at("/held").asText().equals("0.00")
+                            && account.at("/incoming").asText().equals("0.00")
+                    ? 0
+                    : 1;
         }
         return open;
     }

@@ -36,14 +36,14 @@ final class NodeLog {
         NodeLog log = new NodeLog(last);
         Path partition = data.resolve("partitions/" + log.number);
         try (Stream<Path> files = Files.list(partition)) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".log")).sorted().toList()) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".log"))
+                    .sorted()
+                    .toList()) {
                 log.segment(file);
             }
         }
         if (log.gate.nextSequence() <= log.last) {
-            throw new AssertionError(
-                    partition + " ends before " + log.gate.nextSequence() + ", not at " + last);
+            throw new AssertionError(partition + " ends before " + log.gate.nextSequence() + ", not at " + last);
         }
         return log.frames;
     }
@@ -66,15 +66,8 @@ final class NodeLog {
             if (gate.admits(frame) && frame.count() > 0) {
                 byte[] events = new byte[frame.length() - LogFrameHeader.BYTES];
                 bytes.get(at + LogFrameHeader.BYTES, events);
-                frames.add(
-                        new LogModel.Frame(
-                                number,
-                                term,
-                                new Proposal(
-                                        frame.firstSequence(),
-                                        frame.timeNanos(),
-                                        frame.count(),
-                                        events)));
+                frames.add(new LogModel.Frame(
+                        number, term, new Proposal(frame.firstSequence(), frame.timeNanos(), frame.count(), events)));
             }
             at += frame.length();
             next = LogFrameHeader.read(bytes, at);

@@ -32,8 +32,7 @@ final class Orders {
 
     /** The ids of all accounts. */
     static List<String> accounts() {
-        return Stream.concat(
-                        Stream.of(BANK), IntStream.range(0, CUSTOMERS).mapToObj(Orders::customer))
+        return Stream.concat(Stream.of(BANK), IntStream.range(0, CUSTOMERS).mapToObj(Orders::customer))
                 .toList();
     }
 

@@ -32,9 +32,7 @@ final class PackedCustomer implements Customer {
         this.orders = orders;
         this.history = history;
         this.client = on(() -> Client.connect(vertx, options)).await();
-        on(() -> client.accounts(Orders.accounts()))
-                .await()
-                .forEach(account -> accounts.put(account.name(), account));
+        on(() -> client.accounts(Orders.accounts())).await().forEach(account -> accounts.put(account.name(), account));
     }
 
     @Override
@@ -55,13 +53,8 @@ final class PackedCustomer implements Customer {
     }
 
     private Future<TransferResult> send(Order order) {
-        return on(
-                () ->
-                        client.transfer(
-                                UUID.fromString(order.id()),
-                                accounts.get(order.from()),
-                                accounts.get(order.to()),
-                                order.cents()));
+        return on(() -> client.transfer(
+                UUID.fromString(order.id()), accounts.get(order.from()), accounts.get(order.to()), order.cents()));
     }
 
     private final class Pay implements Wish {
@@ -98,17 +91,12 @@ final class PackedCustomer implements Customer {
                 history.odd(order, "code " + result.code());
                 return;
             }
-            Told told =
-                    new Told(
-                            order,
-                            Positions.of(result.partition(), result.sequence()),
-                            isDone,
-                            has(result, TransferResult.FROM_KNOWN)
-                                    ? result.fromBalance()
-                                    : Told.UNKNOWN,
-                            has(result, TransferResult.TO_KNOWN)
-                                    ? result.toBalance()
-                                    : Told.UNKNOWN);
+            Told told = new Told(
+                    order,
+                    Positions.of(result.partition(), result.sequence()),
+                    isDone,
+                    has(result, TransferResult.FROM_KNOWN) ? result.fromBalance() : Told.UNKNOWN,
+                    has(result, TransferResult.TO_KNOWN) ? result.toBalance() : Told.UNKNOWN);
             history.take(told, before);
         }
     }

@@ -83,23 +83,20 @@ final class Relay implements AutoCloseable {
 
     private void change(Pair pair, Consumer<Direction> change) {
         Promise<Void> done = Promise.promise();
-        loop.runOnContext(
-                nothing -> {
-                    change.accept(directions.get(pair));
-                    done.complete();
-                });
+        loop.runOnContext(nothing -> {
+            change.accept(directions.get(pair));
+            done.complete();
+        });
         done.future().await();
     }
 
     private void listen(Pair pair, int target) {
         Promise<Void> done = Promise.promise();
-        loop.runOnContext(
-                nothing ->
-                        vertx.createNetServer()
-                                .connectHandler(socket -> opened(socket, pair, target))
-                                .listen(port(pair), HOST)
-                                .<Void>mapEmpty()
-                                .onComplete(done));
+        loop.runOnContext(nothing -> vertx.createNetServer()
+                .connectHandler(socket -> opened(socket, pair, target))
+                .listen(port(pair), HOST)
+                .<Void>mapEmpty()
+                .onComplete(done));
         done.future().await();
     }
 
@@ -111,12 +108,11 @@ final class Relay implements AutoCloseable {
     private void connect(NetSocket near, Pair pair, int target) {
         Future<NetSocket> connected = client.connect(target, HOST);
         connected.onFailure(why -> directions.get(pair.back()).pass(0, near::close));
-        connected.onSuccess(
-                far -> {
-                    join(near, far, directions.get(pair));
-                    join(far, near, directions.get(pair.back()));
-                    near.resume();
-                });
+        connected.onSuccess(far -> {
+            join(near, far, directions.get(pair));
+            join(far, near, directions.get(pair.back()));
+            near.resume();
+        });
     }
 
     private static void join(NetSocket from, NetSocket to, Direction direction) {

@@ -17,18 +17,10 @@ final class Report {
     /** Prints {@code key=value} pairs; the last line is the one to compare. */
     static void print(PrintStream out, Campaign campaign) {
         Map<String, Availability.Effect> effects = campaign.effects();
-        effects.forEach(
-                (accident, effect) ->
-                        out.printf(
-                                "accident=%s times=%d requests=%d late=%d"
-                                        + " longest_write_gap_ms=%d%n",
-                                accident,
-                                effect.times(),
-                                effect.requests(),
-                                effect.late(),
-                                effect.gapMillis()));
-        campaign.impossible()
-                .forEach((accident, why) -> out.printf("not_done=%s: %s%n", accident, why));
+        effects.forEach((accident, effect) -> out.printf(
+                "accident=%s times=%d requests=%d late=%d" + " longest_write_gap_ms=%d%n",
+                accident, effect.times(), effect.requests(), effect.late(), effect.gapMillis()));
+        campaign.impossible().forEach((accident, why) -> out.printf("not_done=%s: %s%n", accident, why));
         out.println("rude_acts=" + campaign.rudeActs());
         out.println("open_branches=" + campaign.openBranches());
         out.println(summary(effects.values(), campaign.findings()));
@@ -36,8 +28,8 @@ final class Report {
 
     private static String summary(Collection<Availability.Effect> effects, List<Finding> findings) {
         double late = lateShare(effects);
-        double lateWithMajority =
-                lateShare(effects.stream().filter(Availability.Effect::leavesMajority).toList());
+        double lateWithMajority = lateShare(
+                effects.stream().filter(Availability.Effect::leavesMajority).toList());
         return String.format(
                 Locale.ROOT,
                 "accidents=%d lost=%d doubled=%d wrong=%d requests=%d in_2_s_percent=%.3f"
@@ -55,7 +47,8 @@ final class Report {
     }
 
     private static double lateShare(Collection<Availability.Effect> effects) {
-        long requests = effects.stream().mapToLong(Availability.Effect::requests).sum();
+        long requests =
+                effects.stream().mapToLong(Availability.Effect::requests).sum();
         long late = effects.stream().mapToLong(Availability.Effect::late).sum();
         return requests == 0 ? 0 : (double) late / requests;
     }

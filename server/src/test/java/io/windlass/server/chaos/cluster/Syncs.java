@@ -56,9 +56,6 @@ final class Syncs implements Accident {
 
     private void awaitEnd() throws IOException {
         Await.untilAsserted(
-                () ->
-                        assertFalse(
-                                cluster.isRunning(node),
-                                "node " + node + " lives on after a sync that failed"));
+                () -> assertFalse(cluster.isRunning(node), "node " + node + " lives on after a sync that failed"));
     }
 }

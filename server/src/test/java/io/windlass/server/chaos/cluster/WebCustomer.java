@@ -65,25 +65,22 @@ final class WebCustomer implements Customer {
         String account = accounts.get(random.nextInt(accounts.size()));
         boolean isStrong = random.nextInt(STRONG_EVERY) == 0;
         int partition = orders.partition(account);
-        return new See(
-                account,
-                isStrong,
-                isStrong ? history.newest(partition) : seen.getOrDefault(partition, 0L));
+        return new See(account, isStrong, isStrong ? history.newest(partition) : seen.getOrDefault(partition, 0L));
     }
 
     /** Records the balance that a node now shows for an account. */
     static void look(Client node, String account, History history) {
-        Got got = node.get("/v1/accounts/" + account + "/balance?consistency=eventual").expect(200);
-        history.take(
-                new Look(account, cents(got, "/posted"), Positions.of(got.at("/position"))), 0);
+        Got got = node.get("/v1/accounts/" + account + "/balance?consistency=eventual")
+                .expect(200);
+        history.take(new Look(account, cents(got, "/posted"), Positions.of(got.at("/position"))), 0);
     }
 
     /** Sends a request; if the node has no answer, returns empty and moves on to the next node. */
     private Optional<Got> send(String path, HttpRequest.Builder request) {
-        HttpRequest complete = request.uri(nodes.get(node).resolve(path)).timeout(PATIENCE).build();
+        HttpRequest complete =
+                request.uri(nodes.get(node).resolve(path)).timeout(PATIENCE).build();
         try {
-            HttpResponse<String> response =
-                    http.send(complete, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = http.send(complete, HttpResponse.BodyHandlers.ofString());
             Got got = new Got(response.statusCode(), response.headers(), response.body());
             boolean isForLater = got.status() > 500 || got.status() == 429 || got.status() == 202;
             if (!isForLater) {
@@ -120,12 +117,11 @@ final class WebCustomer implements Customer {
 
         @Override
         public boolean ask() {
-            Optional<Got> answer =
-                    send(
-                            deal.path(),
-                            HttpRequest.newBuilder()
-                                    .header("Content-Type", "application/json")
-                                    .POST(HttpRequest.BodyPublishers.ofString(deal.body())));
+            Optional<Got> answer = send(
+                    deal.path(),
+                    HttpRequest.newBuilder()
+                            .header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofString(deal.body())));
             answer.ifPresent(this::take);
             return answer.isPresent();
         }
@@ -143,13 +139,7 @@ final class WebCustomer implements Customer {
             }
             long position = Positions.of(got.at("/position"));
             seen.merge(Positions.partition(position), position, Math::max);
-            Told told =
-                    new Told(
-                            order,
-                            position,
-                            isDone,
-                            cents(got, "/from_balance"),
-                            cents(got, "/to_balance"));
+            Told told = new Told(order, position, isDone, cents(got, "/from_balance"), cents(got, "/to_balance"));
             history.take(told, before);
         }
     }
@@ -174,9 +164,7 @@ final class WebCustomer implements Customer {
         public boolean ask() {
             HttpRequest.Builder request = HttpRequest.newBuilder();
             if (!isStrong) {
-                request.header(
-                        "Windlass-Position",
-                        orders.partition(account) + ":" + Positions.sequence(wanted));
+                request.header("Windlass-Position", orders.partition(account) + ":" + Positions.sequence(wanted));
             }
             String path = "/v1/accounts/" + account + "/balance";
             Optional<Got> answer = send(isStrong ? path + "?consistency=strong" : path, request);

@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the same two payments in the formats that people and programs produce. */
 class PaymentFileTest {
-    private static final List<String> BOTH =
-            List.of("bank>alice 1250.00 EUR p-1", "alice>café 24.99 EUR p-2");
+    private static final List<String> BOTH = List.of("bank>alice 1250.00 EUR p-1", "alice>café 24.99 EUR p-2");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @MethodSource("forms")
@@ -34,41 +34,35 @@ class PaymentFileTest {
     }
 
     private static Stream<String> forms() {
-        String usual =
-                """
+        String usual = """
                 from,to,amount,currency,id
                 bank,alice,1250.00,EUR,p-1
                 alice,café,24.99,EUR,p-2
                 """;
         String withoutHeading = usual.substring(usual.indexOf('\n') + 1);
-        String quoted =
-                """
+        String quoted = """
                 "From","To","Amount","Currency","Id"
                 "bank","alice","1250.00","EUR","p-1"
 
                 "alice","café","24.99","EUR","p-2"
                 """;
-        String otherColumns =
-                """
+        String otherColumns = """
                 Reference;Payee;Payer;Note;Value date;Amount;Currency
                 p-1;alice;bank;hello;03.11.2026;1.250,00;EUR
                 p-2;café;alice;;04.11.2026;24,99;EUR
                 """;
-        String ofASpreadsheet =
-                """
+        String ofASpreadsheet = """
                 sep=;
                 TO ; FROM ; Transaction-ID ; ccy ; amount
                 alice;bank;p-1;eur;1 250,00 €
                 café;alice;p-2;€;24,99 €;;;
                 """;
-        String withTabs =
-                """
+        String withTabs = """
                 from\tto\tamount\tcurrency\tid
                 bank\talice\t1'250.00\tEUR\tp-1
                 alice\tcafé\tEUR 24.99\tEUR\tp-2
                 """;
-        String withTitleAndTotal =
-                """
+        String withTitleAndTotal = """
                 Payments of November 2026,,,,
 
                 from,to,amount,currency,id
@@ -93,8 +87,7 @@ class PaymentFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void theEncodingIsRecognisedWithAndWithoutItsMark(String name) throws IOException {
-        String text =
-                "from,to,amount,currency,id\nbank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
+        String text = "from,to,amount,currency,id\nbank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
         Charset charset = Charset.forName(name);
         assertEquals(BOTH, read(text, charset, Hints.NONE));
         assertEquals(BOTH, read("\uFEFF" + text, charset, Hints.NONE));
@@ -116,9 +109,7 @@ class PaymentFileTest {
         String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
         assertTrue(message.startsWith("line 2: the amount 1.250 may be thousands"), message);
         List<String> thousands = List.of("bank>alice 1250 EUR p-1");
-        assertEquals(
-                thousands,
-                read(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of(','))));
+        assertEquals(thousands, read(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of(','))));
     }
 
     @Test
@@ -133,9 +124,8 @@ class PaymentFileTest {
         String text = "bank;alice;12,50;EUR;p-1\nbank;alice;12.50;EUR;p-2";
         String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
         assertTrue(message.startsWith("lines 2 and 1 have different decimal marks"), message);
-        assertTrue(
-                refusal(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of('.')))
-                        .startsWith("line 1: the decimal mark is not ."));
+        assertTrue(refusal(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of('.')))
+                .startsWith("line 1: the decimal mark is not ."));
     }
 
     @ParameterizedTest
@@ -153,15 +143,13 @@ class PaymentFileTest {
 
     @Test
     void aRowThatCannotBeReadSpoilsNoOtherOne() throws IOException {
-        String text =
-                "from,to,amount,currency,id\nnonsense\nbank,\"alice\nbank,alice,1250,00,EUR,p-0\n"
-                        + "bank,alice,1250.00,EUR,p-1\n\"alice\",\"café\",1e5,EUR,p-2";
+        String text = "from,to,amount,currency,id\nnonsense\nbank,\"alice\nbank,alice,1250,00,EUR,p-0\n"
+                + "bank,alice,1250.00,EUR,p-1\n\"alice\",\"café\",1e5,EUR,p-2";
         assertEquals(
                 List.of(
                         "2: 1 fields, not from,to,amount,currency,id[,time]",
                         "3: the quotes do not match",
-                        "4: the currency is 00; an amount with the file's separator in it needs"
-                                + " quotes",
+                        "4: the currency is 00; an amount with the file's separator in it needs" + " quotes",
                         "bank>alice 1250.00 EUR p-1",
                         "alice>café 1e5 EUR p-2"),
                 read(text, StandardCharsets.UTF_8, Hints.NONE));
@@ -171,10 +159,7 @@ class PaymentFileTest {
     void aQuotedNameMayHoldALineBreakAndTheSeparator() throws IOException {
         assertEquals(
                 List.of("bank>shop, Main\nStreet 1 12.50 EUR p-1"),
-                read(
-                        "bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1",
-                        StandardCharsets.UTF_8,
-                        Hints.NONE));
+                read("bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1", StandardCharsets.UTF_8, Hints.NONE));
     }
 
     private String refusal(String text, Charset charset, Hints hints) throws IOException {
@@ -187,9 +172,7 @@ class PaymentFileTest {
         Path file = Files.write(directory.resolve("payments.csv"), text.getBytes(charset));
         List<String> lines = new ArrayList<>();
         try (PaymentFile payments = new PaymentFile(file, PaymentFormat.of(file, hints))) {
-            for (Optional<PaymentLine> line = payments.next();
-                    line.isPresent();
-                    line = payments.next()) {
+            for (Optional<PaymentLine> line = payments.next(); line.isPresent(); line = payments.next()) {
                 lines.add(words(line.get()));
             }
         }

@@ -44,7 +44,9 @@ class AccessIT {
     private static final String ENDED = "1008 unauthenticated";
     private static final String SITE = "https://admin.example";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static KeyedNode node;
     private static HttpServer provider;
     private static JWTAuth signer;
@@ -56,37 +58,26 @@ class AccessIT {
         generator.initialize(256);
         KeyPair pair = generator.generateKeyPair();
         vertx = Vertx.vertx();
-        signer =
-                JWTAuth.create(
-                        vertx,
-                        new JWTAuthOptions()
-                                .addPubSecKey(
-                                        new PubSecKeyOptions()
-                                                .setAlgorithm("ES256")
-                                                .setBuffer(pem("PRIVATE", pair.getPrivate()))));
-        provider =
-                vertx.createHttpServer()
-                        .requestHandler(
-                                request -> request.response().end(pem("PUBLIC", pair.getPublic())))
-                        .listen(0, "127.0.0.1")
-                        .await();
-        node =
-                new KeyedNode(
-                        directory.resolve("data"),
-                        launch ->
-                                launch.with("http.origins=" + SITE)
-                                        .with(
-                                                "jwt.keys=http://127.0.0.1:"
-                                                        + provider.actualPort()
-                                                        + "/keys")
-                                        .with("jwt.issuer=id")
-                                        .with("jwt.audience=windlass")
-                                        .with("groups.money.partitions=2"));
+        signer = JWTAuth.create(
+                vertx,
+                new JWTAuthOptions()
+                        .addPubSecKey(new PubSecKeyOptions()
+                                .setAlgorithm("ES256")
+                                .setBuffer(pem("PRIVATE", pair.getPrivate()))));
+        provider = vertx.createHttpServer()
+                .requestHandler(request -> request.response().end(pem("PUBLIC", pair.getPublic())))
+                .listen(0, "127.0.0.1")
+                .await();
+        node = new KeyedNode(
+                directory.resolve("data"),
+                launch -> launch.with("http.origins=" + SITE)
+                        .with("jwt.keys=http://127.0.0.1:" + provider.actualPort() + "/keys")
+                        .with("jwt.issuer=id")
+                        .with("jwt.audience=windlass")
+                        .with("groups.money.partitions=2"));
         for (String account : List.of("bank", "shop-a", "shop-b", "ann")) {
             node.owner()
-                    .put(
-                            "/v1/accounts/" + account,
-                            "{\"currency\":\"USD\",\"overdraft_limit\":\"99\"}")
+                    .put("/v1/accounts/" + account, "{\"currency\":\"USD\",\"overdraft_limit\":\"99\"}")
                     .expect(201);
         }
     }
@@ -113,7 +104,9 @@ class AccessIT {
             assertEquals("+OK", redis.send("AUTH " + key.key()));
             binary.hello(key.key()).expect(BinaryClient.HELLO_REPLY);
 
-            node.owner().post("/v1/keys/" + KeyedNode.idOf(key) + "/expire", "{}").expect(200);
+            node.owner()
+                    .post("/v1/keys/" + KeyedNode.idOf(key) + "/expire", "{}")
+                    .expect(200);
 
             assertThrows(IOException.class, () -> redis.send("ZADD late 1 a"));
             assertTrue(binary.next().detail().contains("expired"));
@@ -123,24 +116,19 @@ class AccessIT {
         key.get("/v1/accounts/ann").expect(401);
         token.get("/v1/events").expect(401);
         node.owner().get("/v1/leaderboards/late").expect(404);
-        assertTrue(
-                node.owner()
-                        .get("/metrics")
-                        .body()
-                        .contains("windlass_auth_failures_total{port=\"http\"}"));
+        assertTrue(node.owner().get("/metrics").body().contains("windlass_auth_failures_total{port=\"http\"}"));
     }
 
     /** Opens a stream of events; the future completes when the stream ends. */
     private static CompletableFuture<?> follow(Client client) {
-        HttpRequest request =
-                HttpRequest.newBuilder(
-                                client.base().resolve("/v1/events?access_token=" + client.key()))
-                        .header("Accept", "text/event-stream")
-                        .build();
-        var response = client.http().sendAsync(request, HttpResponse.BodyHandlers.ofLines()).join();
+        HttpRequest request = HttpRequest.newBuilder(client.base().resolve("/v1/events?access_token=" + client.key()))
+                .header("Accept", "text/event-stream")
+                .build();
+        var response = client.http()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofLines())
+                .join();
         assertEquals(200, response.statusCode());
-        return CompletableFuture.supplyAsync(
-                () -> response.body().count(), task -> new Thread(task).start());
+        return CompletableFuture.supplyAsync(() -> response.body().count(), task -> new Thread(task).start());
     }
 
     @Test
@@ -165,9 +153,7 @@ class AccessIT {
 
         Await.until(() -> ofSocket.get("/v1/accounts/ann").status() == 401);
         first.get("/v1/accounts/ann").expect(401);
-        renewed.ask(
-                "{\"op\":\"query\",\"id\":\"1\",\"endpoint\":\"GET /v1/accounts/ann\"}",
-                "\"status\":200");
+        renewed.ask("{\"op\":\"query\",\"id\":\"1\",\"endpoint\":\"GET /v1/accounts/ann\"}", "\"status\":200");
         renewed.ask("{\"op\":\"subscribe\",\"id\":\"2\",\"acount_id\":\"ann\"}", "unknown-field");
         assertFalse(renewedEvents.isDone());
     }
@@ -188,13 +174,14 @@ class AccessIT {
         shop.post("/v1/transfers/batch", "{\"transfers\":[%s,%s]}".formatted(from, inside))
                 .has("/results/0/http_status", "403")
                 .has("/results/1/http_status", "200");
-        assertTrue(
-                shop.send("POST", "/v1/transfers/batch", "application/x-ndjson", to)
-                        .body()
-                        .contains("\"http_status\":403"));
+        assertTrue(shop.send("POST", "/v1/transfers/batch", "application/x-ndjson", to)
+                .body()
+                .contains("\"http_status\":403"));
         String group = "{\"transaction_id\":\"g\",\"legs\":[%s,%s]}";
-        shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(from))).expect(403);
-        shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(inside))).expect(200);
+        shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(from)))
+                .expect(403);
+        shop.post("/v1/transfers/group", group.formatted(leg(inside), leg(inside)))
+                .expect(200);
         node.owner().post("/v1/transfers", to).expect(200);
         String foreign = leg(Bodies.transfer("ann", "bank", "0.07", "p-4"));
         String mixed = group.replace("\"g\"", "\"mixed\"").formatted(leg(inside), foreign);
@@ -205,9 +192,7 @@ class AccessIT {
         String events = shop.get("/v1/events?account_id=shop-a").expect(200).body();
         assertTrue(events.contains("mixed") && !events.matches(".*(\"0.07\"|balance).*"), events);
         shop.get("/v1/events?account_id=shop-a&types=GroupMoved").expect(403);
-        shop.post(
-                        "/v1/transfers/p-3/reverse",
-                        "{\"from_account\":\"shop-a\",\"transaction_id\":\"r\"}")
+        shop.post("/v1/transfers/p-3/reverse", "{\"from_account\":\"shop-a\",\"transaction_id\":\"r\"}")
                 .expect(403);
         shop.get("/v1/accounts?prefix=shop-")
                 .has("/accounts/1/account_id", "shop-b")
@@ -224,8 +209,7 @@ class AccessIT {
 
     @Test
     void aPhoneActsForItsOwnUserAlone() {
-        JsonObject claims =
-                JsonObject.of("sub", "ben", "iss", "id", "aud", "windlass", "exp", 4_000_000_000L);
+        JsonObject claims = JsonObject.of("sub", "ben", "iss", "id", "aud", "windlass", "exp", 4_000_000_000L);
         Client ben = node.as(signer.generateToken(claims, new JWTOptions().setAlgorithm("ES256")));
         Client ann = node.token(node.owner(), "user=ann");
         String place = "{\"locations\":[{\"user\":\"%s\",\"latitude\":1,\"longitude\":1}]}";
@@ -239,12 +223,10 @@ class AccessIT {
         ann.post("/v1/locations", place.formatted("ben")).expect(403);
         ann.post("/v1/locations", place.formatted("ann")).expect(200);
         ben.post("/v1/locations", place.formatted("ben")).expect(200);
-        Await.untilAsserted(
-                () -> ben.get("/v1/users/ben/friends/nearby").has("/friends/0/user", "ann"));
+        Await.untilAsserted(() -> ben.get("/v1/users/ben/friends/nearby").has("/friends/0/user", "ann"));
         ann.get("/v1/users/ann/friends/nearby").expect(200).has("/friends/0/user", "");
         ben.put("/v1/users/ben/friends/ann", "{}").has("/precision", "exact");
-        Await.untilAsserted(
-                () -> ann.get("/v1/users/ann/friends/nearby").has("/friends/0/user", "ben"));
+        Await.untilAsserted(() -> ann.get("/v1/users/ann/friends/nearby").has("/friends/0/user", "ben"));
         new OpenSocket(node.token(node.owner(), "user=ann&scope=read"), "/v1/friends/live?user=ann")
                 .ask("{\"op\":\"location\",\"latitude\":2,\"longitude\":2}", "forbidden");
     }
@@ -263,17 +245,15 @@ class AccessIT {
         assertEquals("204 *", cors("OPTIONS", other, "Access-Control-Request-Method", "PUT"));
     }
 
-    private static String cors(String method, String origin, String header, String value)
-            throws Exception {
+    private static String cors(String method, String origin, String header, String value) throws Exception {
         Client client = node.as("");
-        Got got =
-                Client.send(
-                        client.http(),
-                        HttpRequest.newBuilder(client.base().resolve("/v1/accounts/ann"))
-                                .method(method, HttpRequest.BodyPublishers.noBody())
-                                .header("Origin", origin)
-                                .header(header, value)
-                                .build());
+        Got got = Client.send(
+                client.http(),
+                HttpRequest.newBuilder(client.base().resolve("/v1/accounts/ann"))
+                        .method(method, HttpRequest.BodyPublishers.noBody())
+                        .header("Origin", origin)
+                        .header(header, value)
+                        .build());
         return got.status() + " " + got.header("Access-Control-Allow-Origin");
     }
 
@@ -285,12 +265,11 @@ class AccessIT {
         five.post("/v1/accounts/eve/freeze", "{\"direction\":\"both\"}").expect(200);
         five.get("/v1/webhooks").expect(200);
 
-        Got first =
-                five.get("/v1/audit/actions?limit=1")
-                        .has("/actions/0/action", "POST /v1/accounts/eve/freeze")
-                        .has("/actions/0/key_id", KeyedNode.idOf(five))
-                        .has("/actions/0/tenant", "5")
-                        .has("/actions/0/status", "200");
+        Got first = five.get("/v1/audit/actions?limit=1")
+                .has("/actions/0/action", "POST /v1/accounts/eve/freeze")
+                .has("/actions/0/key_id", KeyedNode.idOf(five))
+                .has("/actions/0/tenant", "5")
+                .has("/actions/0/status", "200");
         five.get("/v1/audit/actions?cursor=" + first.at("/next_cursor"))
                 .has("/actions/0/action", "PUT /v1/accounts/eve")
                 .has("/actions/1", "")
@@ -318,37 +297,23 @@ class AccessIT {
 
         node.key(2, "operate").put("/v1/scrapes/a", job).expect(403);
         node.owner().put("/v1/scrapes/a", job).expect(200);
-        String manual =
-                Files.readString(
-                        Project.root().resolve("server/src/main/resources/manual/webhooks.md"));
-        List<String> events =
-                Pattern.compile("`([a-z_]+\\.[a-z_.]+)`")
-                        .matcher(
-                                manual.lines()
-                                        .filter(line -> line.startsWith("| `"))
-                                        .collect(Collectors.joining()))
-                        .results()
-                        .map(one -> one.group(1))
-                        .toList();
+        String manual = Files.readString(Project.root().resolve("server/src/main/resources/manual/webhooks.md"));
+        List<String> events = Pattern.compile("`([a-z_]+\\.[a-z_.]+)`")
+                .matcher(manual.lines().filter(line -> line.startsWith("| `")).collect(Collectors.joining()))
+                .results()
+                .map(one -> one.group(1))
+                .toList();
         assertTrue(events.contains("payment.succeeded"), events::toString);
         for (String event : events) {
             node.owner()
                     .post(
                             "/v1/webhooks/announcements",
-                            JsonObject.of(
-                                            "message_id",
-                                            "m",
-                                            "event",
-                                            event,
-                                            "data",
-                                            JsonObject.of())
+                            JsonObject.of("message_id", "m", "event", event, "data", JsonObject.of())
                                     .encode())
                     .expect(403);
         }
         assertEquals(
-                "rwx------",
-                PosixFilePermissions.toString(
-                        Files.getPosixFilePermissions(directory.resolve("data"))));
+                "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("data"))));
     }
 
     @Test
@@ -357,14 +322,11 @@ class AccessIT {
         node.owner().put("/v1/topics/orders", "{\"partitions\":1}").expect(201);
         String writer = node.key(0, "queue:write:logs-").key();
         String reader = node.key(0, "queue:read:logs-").key();
-        String kcat =
-                "kcat -b 127.0.0.1:"
-                        + node.kafkaPort
-                        + " -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN -X"
-                        + " sasl.username=any -X sasl.password=";
-        Files.writeString(
-                directory.resolve("client.py"),
-                """
+        String kcat = "kcat -b 127.0.0.1:"
+                + node.kafkaPort
+                + " -X security.protocol=SASL_PLAINTEXT -X sasl.mechanism=PLAIN -X"
+                + " sasl.username=any -X sasl.password=";
+        Files.writeString(directory.resolve("client.py"), """
                 import sys, kafka
                 login = dict(bootstrap_servers=sys.argv[1], security_protocol="SASL_PLAINTEXT",
                              sasl_mechanism="PLAIN", sasl_plain_username="any")
@@ -378,13 +340,7 @@ class AccessIT {
         Commands.run(directory, "bash", "-c", "echo kcat | " + kcat + writer + " -P -t logs-web");
         String listed = Commands.run(directory, "bash", "-c", kcat + writer + " -L");
         String read =
-                Commands.run(
-                        directory,
-                        "/usr/bin/python3",
-                        "client.py",
-                        "127.0.0.1:" + node.kafkaPort,
-                        writer,
-                        reader);
+                Commands.run(directory, "/usr/bin/python3", "client.py", "127.0.0.1:" + node.kafkaPort, writer, reader);
 
         assertTrue(listed.contains("logs-web") && !listed.contains("orders"), listed);
         assertEquals("kcat python", read);

@@ -20,10 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A booking site on a node with keys: its guests have tokens, and its staff edit the catalogue. */
 class BookingSiteIT {
     private static final String HOTEL = "/v1/hotels/h1";
-    private static final String ROOM =
-            "{\"name\":\"Double\",\"rooms\":5,\"guests\":2,\"rate\":\"%d\"}";
+    private static final String ROOM = "{\"name\":\"Double\",\"rooms\":5,\"guests\":2,\"rate\":\"%d\"}";
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static KeyedNode node;
     private static Client ann;
 
@@ -54,10 +55,8 @@ class BookingSiteIT {
     }
 
     @Test
-    void theScriptOfTheManualFindsOpenBusinessesWithAUsersToken(@TempDir Path profile)
-            throws IOException {
-        String bar =
-                "{\"name\":\"%s\",\"latitude\":48.2079,\"longitude\":16.3713,\"hours\":\"%s\"}";
+    void theScriptOfTheManualFindsOpenBusinessesWithAUsersToken(@TempDir Path profile) throws IOException {
+        String bar = "{\"name\":\"%s\",\"latitude\":48.2079,\"longitude\":16.3713,\"hours\":\"%s\"}";
         node.owner().put("/v1/businesses/a", bar.formatted("Shut", "closed")).expect(201);
         node.owner().put("/v1/businesses/b", bar.formatted("<b>Loos", "24/7")).expect(201);
         try (Browser browser = new Browser(profile)) {
@@ -108,19 +107,16 @@ class BookingSiteIT {
     }
 
     /** Starts the first script of a page of the manual, with Ann's token, after {@code before}. */
-    private static void runScript(String name, Browser browser, String... before)
-            throws IOException {
+    private static void runScript(String name, Browser browser, String... before) throws IOException {
         String script;
         try (InputStream page = BookingSiteIT.class.getResourceAsStream("/manual/" + name)) {
-            script =
-                    new String(page.readAllBytes(), StandardCharsets.UTF_8)
-                            .split("```js\n", -1)[1]
-                            .split("```", -1)[0];
+            script = new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                    .split("```js\n", -1)[1]
+                    .split("```", -1)[0];
         }
         browser.visit(ann.base().resolve("/health/live"), "true");
-        browser.evaluate(
-                "const node = '%s', token = '%s'; void (async () => { %s })()"
-                        .formatted(ann.base(), ann.key(), String.join(" ", before) + script));
+        browser.evaluate("const node = '%s', token = '%s'; void (async () => { %s })()"
+                .formatted(ann.base(), ann.key(), String.join(" ", before) + script));
     }
 
     @Test
@@ -128,12 +124,11 @@ class BookingSiteIT {
         ann.post("/v1/reservations", "{\"reservation_id\":\"h1:a\",\"account_id\":\"ann\"}")
                 .expect(403);
         ann.get("/v1/reservations?account_id=ann").expect(200);
-        for (String path :
-                List.of(
-                        "/v1/reservations?account_id=bo",
-                        "/v1/reservations?email=ann",
-                        "/v1/reservations/h1:a",
-                        HOTEL + "/reservations?date=2030-03-01")) {
+        for (String path : List.of(
+                "/v1/reservations?account_id=bo",
+                "/v1/reservations?email=ann",
+                "/v1/reservations/h1:a",
+                HOTEL + "/reservations?date=2030-03-01")) {
             ann.get(path).expect(403);
         }
         node.key(0, "hotel:write")
@@ -148,8 +143,9 @@ class BookingSiteIT {
         assertEquals(first, node.owner().get(path).header("ETag"));
         send("GET", path, "If-None-Match", first, "").expect(304);
 
-        String second =
-                send("PUT", path, "If-Match", first, ROOM.formatted(2)).expect(200).header("ETag");
+        String second = send("PUT", path, "If-Match", first, ROOM.formatted(2))
+                .expect(200)
+                .header("ETag");
 
         assertNotEquals(first, second);
         send("PUT", path, "If-Match", first, ROOM.formatted(3))
@@ -159,8 +155,7 @@ class BookingSiteIT {
         send("DELETE", path, "If-Match", second, "").expect(200).has("/rate", "2.00");
     }
 
-    private static Got send(String method, String path, String header, String tag, String body)
-            throws Exception {
+    private static Got send(String method, String path, String header, String tag, String body) throws Exception {
         Client owner = node.owner();
         return Client.send(
                 owner.http(),

@@ -31,44 +31,43 @@ class CollectionsIT {
     private static final String RULE = "{'name':'g','rules':[{'alert':'%s','expr':'up == 0'}]}";
 
     /** Bodies for the paths whose description has no example that works; {@code %s} is a word. */
-    private static final Map<String, String> BODIES =
-            Map.of(
-                    "/v1/hotels/{hotel_id}/taxes",
-                    "{'taxes':[{'name':'%s','percent':8}]}",
-                    "/v1/scrapes/{name}",
-                    "{'targets':[],'labels':{'a':'%s'}}",
-                    "/v1/alert-rules/{name}",
-                    RULE,
-                    "/v1/routes/{name}",
-                    "{'receiver':'ops','match':{'a':'%s'}}",
-                    "/v1/receivers/{name}",
-                    "{'email':{'to':['%s@example.org']}}",
-                    "/v1/inhibitions/{name}",
-                    "{'source':{'a':'%s'},'target':{'b':'c'}}",
-                    "/v1/alert-templates/{name}",
-                    "%s",
-                    "/v1/prometheus-config",
-                    "{'global':{'external_labels':{'a':'%s'}}}",
-                    "/v1/alertmanager-config",
-                    "{'route':{'receiver':'%1$s'},'receivers':[{'name':'%1$s'}]}");
+    private static final Map<String, String> BODIES = Map.of(
+            "/v1/hotels/{hotel_id}/taxes",
+            "{'taxes':[{'name':'%s','percent':8}]}",
+            "/v1/scrapes/{name}",
+            "{'targets':[],'labels':{'a':'%s'}}",
+            "/v1/alert-rules/{name}",
+            RULE,
+            "/v1/routes/{name}",
+            "{'receiver':'ops','match':{'a':'%s'}}",
+            "/v1/receivers/{name}",
+            "{'email':{'to':['%s@example.org']}}",
+            "/v1/inhibitions/{name}",
+            "{'source':{'a':'%s'},'target':{'b':'c'}}",
+            "/v1/alert-templates/{name}",
+            "%s",
+            "/v1/prometheus-config",
+            "{'global':{'external_labels':{'a':'%s'}}}",
+            "/v1/alertmanager-config",
+            "{'route':{'receiver':'%1$s'},'receivers':[{'name':'%1$s'}]}");
 
     private static final String STALE = "\"" + "0".repeat(500) + "\"";
     private static final List<String> IDS = List.of("walk-a", "walk-b", "walk-c", "walk-d");
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static KeyedNode node;
     private static JsonNode document;
     private static int tenants;
 
     @BeforeAll
     static void start() throws IOException {
-        node =
-                new KeyedNode(
-                        data,
-                        launch ->
-                                launch.with("groups.money.partitions=4")
-                                        .with("groups.live.partitions=4")
-                                        .with("groups.queue.partitions=2"));
+        node = new KeyedNode(
+                data,
+                launch -> launch.with("groups.money.partitions=4")
+                        .with("groups.live.partitions=4")
+                        .with("groups.queue.partitions=2"));
         document = node.owner().get("/openapi.json").json();
     }
 
@@ -84,7 +83,8 @@ class CollectionsIT {
             send(http, "PUT", path, target(path), "");
         }
         succeeds(http.post("/v1/leaderboards", json("{'id':'chess'}")));
-        http.put("/v1/receivers/ops", body("/v1/receivers/{name}", "put", "ops")).expect(200);
+        http.put("/v1/receivers/ops", body("/v1/receivers/{name}", "put", "ops"))
+                .expect(200);
         return http;
     }
 
@@ -101,74 +101,44 @@ class CollectionsIT {
     @Test
     void theItemsThatAPutCreatesAreListedOnceAndToTheirTenantAlone() {
         Client other = tenant();
-        List<DescribedCollection> all =
-                DescribedCollection.of(document).stream()
-                        .filter(one -> one.has("put", one.item()) && one.isPaged())
-                        .toList();
+        List<DescribedCollection> all = DescribedCollection.of(document).stream()
+                .filter(one -> one.has("put", one.item()) && one.isPaged())
+                .toList();
         assertTrue(all.size() > 12, all::toString);
-        assertAll(
-                all.stream()
-                        .map(
-                                one ->
-                                        () -> {
-                                            Client http = tenant();
-                                            String list = target(one.path());
-                                            IDS.forEach(
-                                                    id ->
-                                                            succeeds(
-                                                                    send(
-                                                                            http,
-                                                                            "PUT",
-                                                                            one.item(),
-                                                                            list + "/" + id,
-                                                                            "")));
-                                            List<String> pages = pages(http, list + "?");
-                                            for (String id : IDS) {
-                                                assertEquals(
-                                                        1, count(pages, id), id + " in " + pages);
-                                                http.get(list + "/" + id).expect(200);
-                                                other.get(list + "/" + id).expect(404);
-                                            }
-                                            assertTrue(pages.size() >= IDS.size(), pages::toString);
-                                            assertFalse(
-                                                    other.get(list)
-                                                            .expect(200)
-                                                            .body()
-                                                            .contains("walk-"),
-                                                    list);
-                                        }));
+        assertAll(all.stream().map(one -> () -> {
+            Client http = tenant();
+            String list = target(one.path());
+            IDS.forEach(id -> succeeds(send(http, "PUT", one.item(), list + "/" + id, "")));
+            List<String> pages = pages(http, list + "?");
+            for (String id : IDS) {
+                assertEquals(1, count(pages, id), id + " in " + pages);
+                http.get(list + "/" + id).expect(200);
+                other.get(list + "/" + id).expect(404);
+            }
+            assertTrue(pages.size() >= IDS.size(), pages::toString);
+            assertFalse(other.get(list).expect(200).body().contains("walk-"), list);
+        }));
     }
 
     @Test
     void everyListAnswersWithoutAnIdAndHasANextCursor() {
         Client http = tenant();
-        assertAll(
-                DescribedCollection.of(document).stream()
-                        .filter(one -> one.isPaged() && !one.path().contains("{"))
-                        .map(one -> () -> pages(http, one.path() + "?")));
+        assertAll(DescribedCollection.of(document).stream()
+                .filter(one -> one.isPaged() && !one.path().contains("{"))
+                .map(one -> () -> pages(http, one.path() + "?")));
     }
 
     @Test
     void aConditionalWriteTakesTheTagOfTheDocumentAndNoOther() {
         List<String> writes = new ArrayList<>();
         document.get("paths")
-                .forEachEntry(
-                        (path, operations) ->
-                                operations.forEachEntry(
-                                        (method, operation) -> {
-                                            if (DescribedCollection.isConditional(operation)
-                                                    && !path.startsWith("/v1/reservations/")) {
-                                                writes.add(
-                                                        method.toUpperCase(Locale.ROOT)
-                                                                + " "
-                                                                + path);
-                                            }
-                                        }));
+                .forEachEntry((path, operations) -> operations.forEachEntry((method, operation) -> {
+                    if (DescribedCollection.isConditional(operation) && !path.startsWith("/v1/reservations/")) {
+                        writes.add(method.toUpperCase(Locale.ROOT) + " " + path);
+                    }
+                }));
         assertTrue(writes.size() > 40, writes::toString);
-        assertAll(
-                writes.stream()
-                        .map(write -> write.split(" ", 2))
-                        .map(words -> () -> obeys(words[0], words[1])));
+        assertAll(writes.stream().map(write -> write.split(" ", 2)).map(words -> () -> obeys(words[0], words[1])));
     }
 
     private static void obeys(String method, String path) {
@@ -177,11 +147,10 @@ class CollectionsIT {
         String edited = isAction ? path.substring(0, path.lastIndexOf('/')) : path;
         boolean isNew = method.equals("PUT") && http.get(target(edited)).status() == 404;
         String first = body(edited, "put", "first");
-        Got made =
-                succeeds(
-                        isNew
-                                ? http.send("PUT", target(edited), first, "If-None-Match", "*")
-                                : send(http, "PUT", edited, target(edited), ""));
+        Got made = succeeds(
+                isNew
+                        ? http.send("PUT", target(edited), first, "If-None-Match", "*")
+                        : send(http, "PUT", edited, target(edited), ""));
 
         Got before = http.get(target(edited)).expect(200);
         String tag = before.header("ETag");
@@ -217,20 +186,11 @@ class CollectionsIT {
 
     private static void race(Client http, String method, String path, String verb, String body) {
         String tag = http.get(path).header("ETag");
-        List<CompletableFuture<Got>> writes =
-                IDS.stream()
-                        .map(
-                                id ->
-                                        CompletableFuture.supplyAsync(
-                                                () ->
-                                                        http.send(
-                                                                method,
-                                                                path + verb,
-                                                                body.formatted(id),
-                                                                "If-Match",
-                                                                tag),
-                                                work -> new Thread(work).start()))
-                        .toList();
+        List<CompletableFuture<Got>> writes = IDS.stream()
+                .map(id -> CompletableFuture.supplyAsync(
+                        () -> http.send(method, path + verb, body.formatted(id), "If-Match", tag),
+                        work -> new Thread(work).start()))
+                .toList();
         assertEquals(
                 List.of(200, 412, 412, 412),
                 writes.stream().map(write -> write.join().status()).sorted().toList(),
@@ -251,25 +211,18 @@ class CollectionsIT {
         List<String> ids = new ArrayList<>();
         for (String hotel : IDS) {
             succeeds(http.put("/v1/hotels/" + hotel, body("/v1/hotels/{hotel_id}", "put", "")));
-            succeeds(
-                    http.put(
-                            "/v1/hotels/" + hotel + "/room-types/d",
-                            json("{'name':'D','rooms':2,'guests':2,'rate':'9.00'}")));
-            String draft =
-                    "{'hotel_id':'%s','room_type':'d','check_in':'%s','check_out':'%s',"
-                            + "'guest':{'name':'A','email':'a@example.org'}}";
+            succeeds(http.put(
+                    "/v1/hotels/" + hotel + "/room-types/d", json("{'name':'D','rooms':2,'guests':2,'rate':'9.00'}")));
+            String draft = "{'hotel_id':'%s','room_type':'d','check_in':'%s','check_out':'%s',"
+                    + "'guest':{'name':'A','email':'a@example.org'}}";
             ids.add(
                     0,
-                    succeeds(
-                                    http.post(
-                                            "/v1/reservations/draft",
-                                            json(draft.formatted(hotel, day, day.plusDays(1)))))
+                    succeeds(http.post("/v1/reservations/draft", json(draft.formatted(hotel, day, day.plusDays(1)))))
                             .at("/reservation_id"));
         }
-        List<String> listed =
-                pages(http, "/v1/reservations?").stream()
-                        .map(page -> page.replaceAll(".*?\"reservation_id\":\"([^\"]*).*", "$1"))
-                        .toList();
+        List<String> listed = pages(http, "/v1/reservations?").stream()
+                .map(page -> page.replaceAll(".*?\"reservation_id\":\"([^\"]*).*", "$1"))
+                .toList();
         assertEquals(ids, listed);
         tenant().get("/v1/reservations").has("/reservations/0/status", "");
         node.token(http, "user=a").get("/v1/reservations").expect(403);
@@ -281,7 +234,8 @@ class CollectionsIT {
             http.send("POST", path + "/change", change.formatted("c1"), "If-Match", tag)
                     .expect(200);
         }
-        http.send("POST", path + "/change", change.formatted("c2"), "If-Match", tag).expect(412);
+        http.send("POST", path + "/change", change.formatted("c2"), "If-Match", tag)
+                .expect(412);
     }
 
     @Test
@@ -324,8 +278,7 @@ class CollectionsIT {
 
     /** Sends the example of an operation; a conditional one has another word. */
     private static Got send(Client http, String method, String path, String target, String tags) {
-        String body =
-                body(path, method.toLowerCase(Locale.ROOT), tags.isEmpty() ? "first" : "second");
+        String body = body(path, method.toLowerCase(Locale.ROOT), tags.isEmpty() ? "first" : "second");
         return tags.isEmpty()
                 ? http.send(method, target, "application/json", body)
                 : http.send(method, target, body, "If-Match", tags);
@@ -334,7 +287,8 @@ class CollectionsIT {
     private static String body(String path, String method, String word) {
         return BODIES.containsKey(path) && method.equals("put")
                 ? json(BODIES.get(path)).formatted(word)
-                : DescribedRoute.of(method, path, document.get("paths").get(path).get(method))
+                : DescribedRoute.of(
+                                method, path, document.get("paths").get(path).get(method))
                         .body();
     }
 

@@ -19,16 +19,14 @@ record DescribedCollection(JsonNode document, String path, String item) {
     /** Every collection below {@code /v1}; the other paths have the shapes of other programs. */
     static List<DescribedCollection> of(JsonNode document) {
         Map<String, String> items = new TreeMap<>();
-        List<String> paths =
-                document.get("paths")
-                        .propertyStream()
-                        .map(Map.Entry::getKey)
-                        .filter(path -> path.startsWith("/v1/"))
-                        .toList();
+        List<String> paths = document.get("paths")
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(path -> path.startsWith("/v1/"))
+                .toList();
         for (String path : paths) {
             for (int at = path.indexOf("/{"); at >= 0; at = path.indexOf("/{", at + 1)) {
-                items.putIfAbsent(
-                        path.substring(0, at), path.substring(0, path.indexOf('}', at) + 1));
+                items.putIfAbsent(path.substring(0, at), path.substring(0, path.indexOf('}', at) + 1));
             }
         }
         for (String path : paths) {
@@ -44,19 +42,11 @@ record DescribedCollection(JsonNode document, String path, String item) {
 
     /** The abilities that the document does not describe. */
     List<String> gaps() {
-        List<String> actions =
-                document.get("paths")
-                        .propertyStream()
-                        .filter(
-                                one ->
-                                        one.getValue().has("post")
-                                                && one.getKey().startsWith(path + "/{"))
-                        .map(
-                                one ->
-                                        one.getKey()
-                                                .substring(path.length())
-                                                .replaceFirst("/[^/]*/?", ""))
-                        .toList();
+        List<String> actions = document.get("paths")
+                .propertyStream()
+                .filter(one -> one.getValue().has("post") && one.getKey().startsWith(path + "/{"))
+                .map(one -> one.getKey().substring(path.length()).replaceFirst("/[^/]*/?", ""))
+                .toList();
         List<String> gaps = new ArrayList<>();
         if (!isPaged()) {
             gaps.add("list");
@@ -67,10 +57,7 @@ record DescribedCollection(JsonNode document, String path, String item) {
         if (!has("put", edited())
                 && !has("patch", item)
                 && actions.stream()
-                        .noneMatch(
-                                verb ->
-                                        !ENDINGS.contains(verb)
-                                                && isConditional("post", item + "/" + verb))) {
+                        .noneMatch(verb -> !ENDINGS.contains(verb) && isConditional("post", item + "/" + verb))) {
             gaps.add("change");
         }
         if (!has("delete", item) && actions.stream().noneMatch(ENDINGS::contains)) {
@@ -86,12 +73,11 @@ record DescribedCollection(JsonNode document, String path, String item) {
 
     /** Whether a GET of the path takes a limit and a cursor, and needs no other parameter. */
     boolean isPaged() {
-        List<JsonNode> query =
-                operation("get", path)
-                        .path("parameters")
-                        .valueStream()
-                        .filter(one -> one.path("in").asText().equals("query"))
-                        .toList();
+        List<JsonNode> query = operation("get", path)
+                .path("parameters")
+                .valueStream()
+                .filter(one -> one.path("in").asText().equals("query"))
+                .toList();
         return query.stream().noneMatch(one -> one.path("required").asBoolean())
                 && query.stream()
                         .map(one -> one.path("name").asText())

@@ -21,8 +21,7 @@ import java.util.StringJoiner;
  * @param number its number on the binary port; 0 if it has none
  * @param members the parameters and the body together, as the binary port takes them
  */
-record DescribedRoute(
-        String method, String target, String body, String grant, int number, ObjectNode members) {
+record DescribedRoute(String method, String target, String body, String grant, int number, ObjectNode members) {
     /** A poll would wait for the first, and the second needs a further grant. */
     private static final List<String> LEFT_OUT = List.of("wait_ms", "value_date");
 
@@ -30,17 +29,14 @@ record DescribedRoute(
     static List<DescribedRoute> of(JsonNode document) {
         List<DescribedRoute> routes = new ArrayList<>();
         for (Map.Entry<String, JsonNode> path : document.path("paths").properties()) {
-            path.getValue()
-                    .properties()
-                    .forEach(one -> routes.add(of(one.getKey(), path.getKey(), one.getValue())));
+            path.getValue().properties().forEach(one -> routes.add(of(one.getKey(), path.getKey(), one.getValue())));
         }
         return routes;
     }
 
     static DescribedRoute of(String method, String path, JsonNode operation) {
         JsonNode example = operation.at("/requestBody/content/application~1json/example");
-        ObjectNode members =
-                example.isObject() ? example.deepCopy() : JsonNodeFactory.instance.objectNode();
+        ObjectNode members = example.isObject() ? example.deepCopy() : JsonNodeFactory.instance.objectNode();
         String filled = path;
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         for (JsonNode parameter : operation.path("parameters")) {
@@ -55,10 +51,9 @@ record DescribedRoute(
                 }
             }
         }
-        String body =
-                example.isObject()
-                        ? ((ObjectNode) example.deepCopy()).without(LEFT_OUT).toString()
-                        : "";
+        String body = example.isObject()
+                ? ((ObjectNode) example.deepCopy()).without(LEFT_OUT).toString()
+                : "";
         members.remove(LEFT_OUT);
         return new DescribedRoute(
                 method.toUpperCase(Locale.ROOT),

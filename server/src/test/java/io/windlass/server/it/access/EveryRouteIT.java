@@ -30,26 +30,26 @@ import org.junit.jupiter.api.io.TempDir;
 class EveryRouteIT {
     /** The routes that need no key. Adding one is a decision: it shows no tenant's data. */
     private static final Pattern PUBLIC =
-            Pattern.compile(
-                    "GET (/health/(live|ready)|/v1/info|/metrics|/checkout/.*)|(GET|POST)"
-                            + " /sandbox/checkout/.*|POST /v1/psp/\\w+/webhooks.*");
+            Pattern.compile("GET (/health/(live|ready)|/v1/info|/metrics|/checkout/.*)|(GET|POST)"
+                    + " /sandbox/checkout/.*|POST /v1/psp/\\w+/webhooks.*");
 
     /** The routes whose example needs more than the usual grant. */
-    private static final Map<String, List<String>> OF_EXAMPLES =
-            Map.of(
-                    "POST /v1/reservations",
-                    List.of("hotel:write", "wallet:write"),
-                    "POST /v1/reservations/h1%3A1k9x/change",
-                    List.of("hotel:write", "wallet:write"),
-                    "POST /v1/reservations/h1%3A1k9x/refund",
-                    List.of("hotel:operate", "wallet:operate"),
-                    "PUT /v1/accounts/alice",
-                    List.of("wallet:operate"));
+    private static final Map<String, List<String>> OF_EXAMPLES = Map.of(
+            "POST /v1/reservations",
+            List.of("hotel:write", "wallet:write"),
+            "POST /v1/reservations/h1%3A1k9x/change",
+            List.of("hotel:write", "wallet:write"),
+            "POST /v1/reservations/h1%3A1k9x/refund",
+            List.of("hotel:operate", "wallet:operate"),
+            "PUT /v1/accounts/alice",
+            List.of("wallet:operate"));
 
     private static final List<String> ACTIONS = List.of("read", "write", "operate");
     private static final int UNAUTHORIZED = 11;
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static KeyedNode node;
     private static List<DescribedRoute> routes;
 
@@ -64,8 +64,7 @@ class EveryRouteIT {
         routes = DescribedRoute.of(node.owner().get("/openapi.json").json());
         for (String action : ACTIONS) {
             KEYS.put(action, node.key(2, action));
-            Grant.SYSTEMS.forEach(
-                    system -> KEYS.put(system + ":" + action, node.key(2, system + ":" + action)));
+            Grant.SYSTEMS.forEach(system -> KEYS.put(system + ":" + action, node.key(2, system + ":" + action)));
         }
         KEYS.put("score", node.key(2, "score"));
         deleted = node.key(2, "read", "write", "operate");
@@ -101,15 +100,12 @@ class EveryRouteIT {
         assertTrue(guarded().size() > 150, guarded()::toString);
         for (DescribedRoute route : routes) {
             assertEquals(!guarded().contains(route), route.grant().equals("none"), route::toString);
-            assertTrue(
-                    route.grant().matches("none|any") || KEYS.containsKey(route.grant()),
-                    route::toString);
+            assertTrue(route.grant().matches("none|any") || KEYS.containsKey(route.grant()), route::toString);
         }
         for (DescribedRoute route : guarded()) {
             for (Client client : List.of(node.as(""), deleted, expired)) {
                 int status = route.send(client).status();
-                assertEquals(
-                        route.target().equals("/v1/stream") ? 426 : 401, status, route::toString);
+                assertEquals(route.target().equals("/v1/stream") ? 426 : 401, status, route::toString);
             }
         }
     }
@@ -118,12 +114,8 @@ class EveryRouteIT {
     void aRouteIsServedExactlyWhenTheKeyHasItsGrant() {
         for (DescribedRoute route : guarded()) {
             if (!route.grant().equals("any")) {
-                KEYS.forEach(
-                        (held, key) ->
-                                assertEquals(
-                                        isServed(held, route),
-                                        !isRefused(route.send(key)),
-                                        () -> held + ": " + route));
+                KEYS.forEach((held, key) ->
+                        assertEquals(isServed(held, route), !isRefused(route.send(key)), () -> held + ": " + route));
             }
         }
     }
@@ -142,18 +134,11 @@ class EveryRouteIT {
 
     @Test
     void aPrefixThatNoNameHasReachesNoRouteWithData() {
-        Client key =
-                node.key(
-                        2,
-                        Grant.PREFIXED.stream()
-                                .flatMap(
-                                        system ->
-                                                ACTIONS.stream()
-                                                        .map(
-                                                                action ->
-                                                                        system + ":" + action
-                                                                                + ":zz"))
-                                .toArray(String[]::new));
+        Client key = node.key(
+                2,
+                Grant.PREFIXED.stream()
+                        .flatMap(system -> ACTIONS.stream().map(action -> system + ":" + action + ":zz"))
+                        .toArray(String[]::new));
 
         assertEquals(List.of("GET /v1/currencies"), served(key));
     }
@@ -186,12 +171,10 @@ class EveryRouteIT {
     private static List<String> served(Client client) {
         return guarded().stream()
                 .filter(route -> !route.grant().equals("any"))
-                .filter(
-                        route -> {
-                            Got answer = route.send(client);
-                            return !isRefused(answer)
-                                    && !answer.body().contains("\"http_status\":403");
-                        })
+                .filter(route -> {
+                    Got answer = route.send(client);
+                    return !isRefused(answer) && !answer.body().contains("\"http_status\":403");
+                })
                 .map(DescribedRoute::toString)
                 .toList();
     }
@@ -201,11 +184,10 @@ class EveryRouteIT {
         int port = node.binaryPort();
         for (Map.Entry<String, Client> key : KEYS.entrySet()) {
             try (BinaryClient client = new BinaryClient(port)) {
-                long features =
-                        client.hello(key.getValue().key())
-                                .expect(BinaryClient.HELLO_REPLY)
-                                .payload()
-                                .getLong(0);
+                long features = client.hello(key.getValue().key())
+                        .expect(BinaryClient.HELLO_REPLY)
+                        .payload()
+                        .getLong(0);
                 for (DescribedRoute route :
                         routes.stream().filter(one -> one.number() > 0).toList()) {
                     BinaryClient.Frame reply =
@@ -221,16 +203,14 @@ class EveryRouteIT {
                 }
                 boolean pays = allows(key.getKey(), "wallet:write");
                 assertEquals(pays, (features >> BinaryClient.TRANSFERS & 1) == 1, key::getKey);
-                assertEquals(
-                        allows(key.getKey(), "leaderboards:write"),
-                        (features >> 13 & 1) == 1,
-                        key::getKey);
+                assertEquals(allows(key.getKey(), "leaderboards:write"), (features >> 13 & 1) == 1, key::getKey);
                 assertEquals(
                         pays ? BinaryClient.RESOLVE_REPLY : BinaryClient.ERROR,
                         client.resolve("a").type());
             }
         }
-        for (String key : List.of("", deleted.key(), node.token(node.owner(), "path=/v1").key())) {
+        for (String key :
+                List.of("", deleted.key(), node.token(node.owner(), "path=/v1").key())) {
             try (BinaryClient client = new BinaryClient(port)) {
                 assertEquals(UNAUTHORIZED, client.hello(key).error());
             }
@@ -239,7 +219,9 @@ class EveryRouteIT {
             client.hello(node.key(2, "wallet:write:a").key());
             assertEquals(
                     UNAUTHORIZED,
-                    client.send(BinaryClient.TRANSFERS, 0, 1, new byte[0]).next().error());
+                    client.send(BinaryClient.TRANSFERS, 0, 1, new byte[0])
+                            .next()
+                            .error());
         }
     }
 
@@ -251,20 +233,14 @@ class EveryRouteIT {
         for (Map.Entry<String, Client> key : keys.entrySet()) {
             try (Redis redis = new Redis(node.redisPort)) {
                 redis.send("AUTH " + key.getValue().key());
-                for (RespCommand<?> command :
-                        Features.all().stream()
-                                .<RespCommand<?>>flatMap(one -> one.respCommands().stream())
-                                .toList()) {
-                    String reply =
-                            redis.send(
-                                    (command.name()
-                                                    + " "
-                                                    + command.examples().stream()
-                                                            .findFirst()
-                                                            .orElse(""))
-                                            .strip());
-                    String needed =
-                            "leaderboards:" + (command.access() == Scope.READ ? "read" : "write");
+                for (RespCommand<?> command : Features.all().stream()
+                        .<RespCommand<?>>flatMap(one -> one.respCommands().stream())
+                        .toList()) {
+                    String reply = redis.send((command.name()
+                                    + " "
+                                    + command.examples().stream().findFirst().orElse(""))
+                            .strip());
+                    String needed = "leaderboards:" + (command.access() == Scope.READ ? "read" : "write");
                     boolean readsSources = command.name().matches("Z.*STORE|RENAME.*");
                     assertEquals(
                             allows(key.getKey(), needed)
@@ -275,17 +251,15 @@ class EveryRouteIT {
             }
         }
         try (Redis redis = new Redis(node.redisPort)) {
-            List<String> replies =
-                    redis.send(
-                            List.of(
-                                    "AUTH " + keys.get("prefix").key(),
-                                    "ZADD zz1 1 a",
-                                    "ZADD other 1 a",
-                                    "DEL zz1 other",
-                                    "RENAME zz1 other",
-                                    "ZUNIONSTORE zz2 1 other",
-                                    "SCAN 0",
-                                    "ZCARD zz1"));
+            List<String> replies = redis.send(List.of(
+                    "AUTH " + keys.get("prefix").key(),
+                    "ZADD zz1 1 a",
+                    "ZADD other 1 a",
+                    "DEL zz1 other",
+                    "RENAME zz1 other",
+                    "ZUNIONSTORE zz2 1 other",
+                    "SCAN 0",
+                    "ZCARD zz1"));
             assertEquals(
                     List.of("+OK", ":1", "-N", "-N", "-N", "-N", "-N", ":1"),
                     replies.stream().map(one -> one.replaceAll("OPERM.*", "")).toList());
@@ -300,8 +274,7 @@ class EveryRouteIT {
         keys.put("none", node.as(""));
         for (KafkaRequests.Example example : KafkaRequests.all()) {
             for (Map.Entry<String, Client> key : keys.entrySet()) {
-                boolean isAllowed =
-                        example.isAllowed(action -> allows(key.getKey(), "queue:" + action));
+                boolean isAllowed = example.isAllowed(action -> allows(key.getKey(), "queue:" + action));
                 assertEquals(
                         isAllowed,
                         example.isAuthorized(node.kafkaPort, key.getValue().key()),

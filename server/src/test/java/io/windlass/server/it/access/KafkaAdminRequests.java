@@ -28,41 +28,32 @@ final class KafkaAdminRequests {
     static List<Example> all() {
         var replace = new AlterConfigsRequestData();
         replace.resources()
-                .add(
-                        new AlterConfigsRequestData.AlterConfigsResource()
-                                .setResourceType(TOPIC)
-                                .setResourceName(NAME));
+                .add(new AlterConfigsRequestData.AlterConfigsResource()
+                        .setResourceType(TOPIC)
+                        .setResourceName(NAME));
         var edit = new IncrementalAlterConfigsRequestData();
         edit.resources()
-                .add(
-                        new IncrementalAlterConfigsRequestData.AlterConfigsResource()
-                                .setResourceType(TOPIC)
-                                .setResourceName(NAME));
+                .add(new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                        .setResourceType(TOPIC)
+                        .setResourceName(NAME));
         var records = new DeleteRecordsRequestData();
         records.topics()
-                .add(
-                        new DeleteRecordsRequestData.DeleteRecordsTopic()
-                                .setName(NAME)
-                                .setPartitions(
-                                        List.of(
-                                                new DeleteRecordsRequestData
-                                                        .DeleteRecordsPartition())));
-        var acls =
-                new DescribeAclsRequestData()
-                        .setResourceTypeFilter(ANY)
-                        .setOperation(ANY)
-                        .setPermissionType(ANY);
-        var creation =
-                new CreateAclsRequestData.AclCreation()
-                        .setResourceType(TOPIC)
-                        .setResourceName("any")
-                        .setOperation((byte) 2)
-                        .setPermissionType((byte) 3);
-        var deletion =
-                new DeleteAclsRequestData.DeleteAclsFilter()
-                        .setResourceTypeFilter(ANY)
-                        .setOperation(ANY)
-                        .setPermissionType(ANY);
+                .add(new DeleteRecordsRequestData.DeleteRecordsTopic()
+                        .setName(NAME)
+                        .setPartitions(List.of(new DeleteRecordsRequestData.DeleteRecordsPartition())));
+        var acls = new DescribeAclsRequestData()
+                .setResourceTypeFilter(ANY)
+                .setOperation(ANY)
+                .setPermissionType(ANY);
+        var creation = new CreateAclsRequestData.AclCreation()
+                .setResourceType(TOPIC)
+                .setResourceName("any")
+                .setOperation((byte) 2)
+                .setPermissionType((byte) 3);
+        var deletion = new DeleteAclsRequestData.DeleteAclsFilter()
+                .setResourceTypeFilter(ANY)
+                .setOperation(ANY)
+                .setPermissionType(ANY);
         return List.of(
                 needing("operate", replace, 1),
                 needing("operate", edit, 1),

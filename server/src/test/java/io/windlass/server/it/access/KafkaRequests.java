@@ -64,7 +64,8 @@ public final class KafkaRequests {
     record Example(ApiMessage data, int version, List<String> actions) {
         /** Actions that are joined by a plus are needed together. */
         boolean isAllowed(Predicate<String> has) {
-            return actions.stream().anyMatch(all -> Stream.of(all.split("\\+", -1)).allMatch(has));
+            return actions.stream()
+                    .anyMatch(all -> Stream.of(all.split("\\+", -1)).allMatch(has));
         }
 
         /** Whether the answer to this request has no error of authorization. */
@@ -72,11 +73,7 @@ public final class KafkaRequests {
             try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
                 if (!key.isEmpty()) {
                     send(socket, new SaslHandshakeRequestData().setMechanism("PLAIN"), 1);
-                    send(
-                            socket,
-                            new SaslAuthenticateRequestData()
-                                    .setAuthBytes(("\0any\0" + key).getBytes(UTF_8)),
-                            1);
+                    send(socket, new SaslAuthenticateRequestData().setAuthBytes(("\0any\0" + key).getBytes(UTF_8)), 1);
                 }
                 return send(socket, data, version).errorCounts().keySet().stream()
                         .noneMatch(error -> error.name().contains("AUTHORIZATION"));
@@ -87,15 +84,11 @@ public final class KafkaRequests {
     static List<Example> all() {
         List<String> any = List.of("read", "write", "operate");
         List<Example> all = new ArrayList<>();
-        all.add(
-                new Example(
-                        new MetadataRequestData()
-                                .setTopics(
-                                        List.of(
-                                                new MetadataRequestData.MetadataRequestTopic()
-                                                        .setName(NAME))),
-                        9,
-                        any));
+        all.add(new Example(
+                new MetadataRequestData()
+                        .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName(NAME))),
+                9,
+                any));
         all.add(new Example(new DescribeClusterRequestData(), 0, any));
         all.addAll(ofTopics());
         all.addAll(ofReaders());
@@ -108,36 +101,24 @@ public final class KafkaRequests {
     private static List<Example> ofTopics() {
         ProduceRequestData produce = new ProduceRequestData().setAcks((short) 1);
         produce.topicData()
-                .add(
-                        new ProduceRequestData.TopicProduceData()
-                                .setName(NAME)
-                                .setPartitionData(
-                                        List.of(
-                                                new ProduceRequestData.PartitionProduceData()
-                                                        .setRecords(
-                                                                MemoryRecords.withRecords(
-                                                                        Compression.NONE,
-                                                                        new SimpleRecord(
-                                                                                new byte[1]))))));
+                .add(new ProduceRequestData.TopicProduceData()
+                        .setName(NAME)
+                        .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
+                                .setRecords(
+                                        MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]))))));
         CreateTopicsRequestData create = new CreateTopicsRequestData();
         create.topics()
-                .add(
-                        new CreateTopicsRequestData.CreatableTopic()
-                                .setName(NAME)
-                                .setNumPartitions(1));
+                .add(new CreateTopicsRequestData.CreatableTopic().setName(NAME).setNumPartitions(1));
         CreatePartitionsRequestData grow = new CreatePartitionsRequestData();
         grow.topics()
-                .add(
-                        new CreatePartitionsRequestData.CreatePartitionsTopic()
-                                .setName(NAME)
-                                .setCount(2));
+                .add(new CreatePartitionsRequestData.CreatePartitionsTopic()
+                        .setName(NAME)
+                        .setCount(2));
         return List.of(
                 needing("write", produce, 9),
                 needing(
                         "write",
-                        new InitProducerIdRequestData()
-                                .setTransactionalId(null)
-                                .setTransactionTimeoutMs(1),
+                        new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(1),
                         1),
                 needing("operate", create, 5),
                 needing("operate", grow, 1),
@@ -145,42 +126,23 @@ public final class KafkaRequests {
     }
 
     private static List<Example> ofReaders() {
-        FetchRequestData fetch =
-                new FetchRequestData()
-                        .setTopics(
-                                List.of(
-                                        new FetchRequestData.FetchTopic()
-                                                .setTopic(NAME)
-                                                .setPartitions(
-                                                        List.of(
-                                                                new FetchRequestData
-                                                                        .FetchPartition()))));
-        ListOffsetsRequestData offsets =
-                new ListOffsetsRequestData()
-                        .setTopics(
-                                List.of(
-                                        new ListOffsetsRequestData.ListOffsetsTopic()
-                                                .setName(NAME)
-                                                .setPartitions(
-                                                        List.of(
-                                                                new ListOffsetsRequestData
-                                                                        .ListOffsetsPartition()))));
+        FetchRequestData fetch = new FetchRequestData()
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic(NAME)
+                        .setPartitions(List.of(new FetchRequestData.FetchPartition()))));
+        ListOffsetsRequestData offsets = new ListOffsetsRequestData()
+                .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
+                        .setName(NAME)
+                        .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()))));
         OffsetForLeaderEpochRequestData epochs = new OffsetForLeaderEpochRequestData();
         epochs.topics()
-                .add(
-                        new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
-                                .setTopic(NAME)
-                                .setPartitions(
-                                        List.of(
-                                                new OffsetForLeaderEpochRequestData
-                                                        .OffsetForLeaderPartition())));
-        DescribeConfigsRequestData configs =
-                new DescribeConfigsRequestData()
-                        .setResources(
-                                List.of(
-                                        new DescribeConfigsRequestData.DescribeConfigsResource()
-                                                .setResourceType((byte) 2)
-                                                .setResourceName(NAME)));
+                .add(new OffsetForLeaderEpochRequestData.OffsetForLeaderTopic()
+                        .setTopic(NAME)
+                        .setPartitions(List.of(new OffsetForLeaderEpochRequestData.OffsetForLeaderPartition())));
+        DescribeConfigsRequestData configs = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType((byte) 2)
+                        .setResourceName(NAME)));
         return List.of(
                 needing("read", fetch, 11),
                 needing("read", offsets, 5),
@@ -190,14 +152,11 @@ public final class KafkaRequests {
 
     private static List<Example> ofGroups() {
         var partition = new OffsetCommitRequestData.OffsetCommitRequestPartition();
-        OffsetCommitRequestData commit =
-                new OffsetCommitRequestData()
-                        .setGroupId(NAME)
-                        .setTopics(
-                                List.of(
-                                        new OffsetCommitRequestData.OffsetCommitRequestTopic()
-                                                .setName(NAME)
-                                                .setPartitions(List.of(partition))));
+        OffsetCommitRequestData commit = new OffsetCommitRequestData()
+                .setGroupId(NAME)
+                .setTopics(List.of(new OffsetCommitRequestData.OffsetCommitRequestTopic()
+                        .setName(NAME)
+                        .setPartitions(List.of(partition))));
         return List.of(
                 needing("read", commit, 7),
                 needing("read", new FindCoordinatorRequestData().setKey(NAME), 2),
@@ -234,8 +193,8 @@ public final class KafkaRequests {
     /** The kinds of request that the node offers for after a login. */
     static Set<ApiKeys> advertised(int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            ApiVersionsResponseData versions =
-                    (ApiVersionsResponseData) send(socket, new ApiVersionsRequestData(), 0).data();
+            ApiVersionsResponseData versions = (ApiVersionsResponseData)
+                    send(socket, new ApiVersionsRequestData(), 0).data();
             return versions.apiKeys().stream()
                     .map(one -> ApiKeys.forId(one.apiKey()))
                     .filter(key -> !BEFORE_LOGIN.contains(key))
@@ -243,19 +202,14 @@ public final class KafkaRequests {
         }
     }
 
-    private static AbstractResponse send(Socket socket, ApiMessage data, int version)
-            throws IOException {
-        RequestHeader header =
-                new RequestHeader(ApiKeys.forId(data.apiKey()), (short) version, "test", 1);
-        ByteBuffer request =
-                RequestUtils.serialize(
-                        header.data(), header.headerVersion(), data, (short) version);
+    private static AbstractResponse send(Socket socket, ApiMessage data, int version) throws IOException {
+        RequestHeader header = new RequestHeader(ApiKeys.forId(data.apiKey()), (short) version, "test", 1);
+        ByteBuffer request = RequestUtils.serialize(header.data(), header.headerVersion(), data, (short) version);
         socket.getOutputStream()
-                .write(
-                        ByteBuffer.allocate(4 + request.remaining())
-                                .putInt(request.remaining())
-                                .put(request)
-                                .array());
+                .write(ByteBuffer.allocate(4 + request.remaining())
+                        .putInt(request.remaining())
+                        .put(request)
+                        .array());
         DataInputStream in = new DataInputStream(socket.getInputStream());
         return AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header);
     }

@@ -22,24 +22,19 @@ final class KafkaTransactionRequests {
     private KafkaTransactionRequests() {}
 
     static List<Example> all() {
-        var begin =
-                new InitProducerIdRequestData()
-                        .setTransactionalId(NAME)
-                        .setTransactionTimeoutMs(1_000);
+        var begin = new InitProducerIdRequestData().setTransactionalId(NAME).setTransactionTimeoutMs(1_000);
         var partitions = new AddPartitionsToTxnRequestData().setV3AndBelowTransactionalId(NAME);
         partitions
                 .v3AndBelowTopics()
                 .add(new AddPartitionsToTxnTopic().setName(NAME).setPartitions(List.of(0)));
         var group = new AddOffsetsToTxnRequestData().setTransactionalId(NAME).setGroupId(NAME);
-        var topic =
-                new TxnOffsetCommitRequestTopic()
-                        .setName(NAME)
-                        .setPartitions(List.of(new TxnOffsetCommitRequestPartition()));
-        var offsets =
-                new TxnOffsetCommitRequestData()
-                        .setTransactionalId(NAME)
-                        .setGroupId(NAME)
-                        .setTopics(List.of(topic));
+        var topic = new TxnOffsetCommitRequestTopic()
+                .setName(NAME)
+                .setPartitions(List.of(new TxnOffsetCommitRequestPartition()));
+        var offsets = new TxnOffsetCommitRequestData()
+                .setTransactionalId(NAME)
+                .setGroupId(NAME)
+                .setTopics(List.of(topic));
         return List.of(
                 needing("write", begin, 1),
                 needing("write", partitions, 1),
@@ -47,9 +42,6 @@ final class KafkaTransactionRequests {
                 needing("read+write", offsets, 2),
                 needing("write", new EndTxnRequestData().setTransactionalId(NAME), 1),
                 needing("read", new ListTransactionsRequestData(), 0),
-                needing(
-                        "read",
-                        new DescribeTransactionsRequestData().setTransactionalIds(List.of(NAME)),
-                        0));
+                needing("read", new DescribeTransactionsRequestData().setTransactionalIds(List.of(NAME)), 0));
     }
 }

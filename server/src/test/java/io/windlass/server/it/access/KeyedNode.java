@@ -20,13 +20,11 @@ final class KeyedNode implements AutoCloseable {
 
     KeyedNode(Path data, UnaryOperator<Launch> change) throws IOException {
         String line = ownerKey.key("0", "read+write+operate").orElseThrow().line();
-        server =
-                change.apply(
-                                Launch.on(data)
-                                        .with("http.keys=" + line)
-                                        .with("resp.port=" + redisPort)
-                                        .with("queue.port=" + kafkaPort))
-                        .startReady();
+        server = change.apply(Launch.on(data)
+                        .with("http.keys=" + line)
+                        .with("resp.port=" + redisPort)
+                        .with("queue.port=" + kafkaPort))
+                .startReady();
     }
 
     Client owner() {
@@ -40,14 +38,7 @@ final class KeyedNode implements AutoCloseable {
 
     /** The client of a new key on the log. */
     Client key(int tenant, String... grants) {
-        JsonObject body =
-                JsonObject.of(
-                        "name",
-                        "test",
-                        "tenant",
-                        tenant,
-                        "grants",
-                        JsonArray.of((Object[]) grants));
+        JsonObject body = JsonObject.of("name", "test", "tenant", tenant, "grants", JsonArray.of((Object[]) grants));
         return as(owner().post("/v1/keys", body.encode()).expect(201).at("/key"));
     }
 

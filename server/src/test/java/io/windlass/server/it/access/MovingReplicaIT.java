@@ -22,25 +22,20 @@ class MovingReplicaIT {
     @Test
     @Tag("long")
     void streamsHistoriesAndSamplesFollowTheirReplicas(@TempDir Path own) throws Exception {
-        try (PlacedNodes moving =
-                new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3")) {
+        try (PlacedNodes moving = new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3")) {
             Client stays = moving.client(3);
             MainFlow.LEADERBOARD.runToEnd(stays, "first");
             MainFlow.METRICS.runToEnd(stays, "first");
             stays.put("/v1/topics/followed", "{}").expect(201);
-            Iterator<String> messages = stream(stays, "/v1/topics/followed/live").iterator();
+            Iterator<String> messages =
+                    stream(stays, "/v1/topics/followed/live").iterator();
             await(messages, "begin");
             List<Iterator<String>> streams = new ArrayList<>();
             for (int i = 0; i < 6; i++) {
                 String user = "u" + i;
                 stays.post("/v1/leaderboards", json("{'id':'b" + i + "'}")).expect(201);
                 streams.add(stream(stays, "/v1/leaderboards/b" + i + "/live").iterator());
-                stays.post(
-                                "/v1/locations",
-                                json(
-                                        "{'locations':[{'user':'"
-                                                + user
-                                                + "','latitude':1,'longitude':2}]}"))
+                stays.post("/v1/locations", json("{'locations':[{'user':'" + user + "','latitude':1,'longitude':2}]}"))
                         .expect(200);
                 awaitHistory(stays, user);
             }

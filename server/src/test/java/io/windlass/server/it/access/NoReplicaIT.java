@@ -35,19 +35,20 @@ class NoReplicaIT {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final String STRONG = "consistency=strong";
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static PlacedNodes nodes;
 
     @BeforeAll
     static void start() throws IOException {
-        nodes =
-                new PlacedNodes(
-                        directory,
-                        3,
-                        "peers.replicas=1",
-                        "groups.money.partitions=4",
-                        "groups.live.partitions=3",
-                        "groups.queue.partitions=3");
+        nodes = new PlacedNodes(
+                directory,
+                3,
+                "peers.replicas=1",
+                "groups.money.partitions=4",
+                "groups.live.partitions=3",
+                "groups.queue.partitions=3");
         for (MainFlow flow : MainFlow.values()) {
             flow.runToEnd(nodes.client(1 + flow.name().length() % 3), id(flow));
         }
@@ -68,20 +69,13 @@ class NoReplicaIT {
 
     /** The answer on which all nodes agree. */
     private static Got agreed(String target) {
-        Await.untilAsserted(
-                () ->
-                        assertEquals(
-                                1,
-                                NODES.stream()
-                                        .map(
-                                                node ->
-                                                        nodes.client(node)
-                                                                .get(target)
-                                                                .expect(200)
-                                                                .body())
-                                        .distinct()
-                                        .count(),
-                                target));
+        Await.untilAsserted(() -> assertEquals(
+                1,
+                NODES.stream()
+                        .map(node -> nodes.client(node).get(target).expect(200).body())
+                        .distinct()
+                        .count(),
+                target));
         return nodes.client(1).get(target);
     }
 
@@ -94,20 +88,18 @@ class NoReplicaIT {
 
     @Test
     void noRouteFailsOnAnyNodeAndAllNodesGiveReadsTheSameStatus() {
-        List<DescribedRoute> routes =
-                new ArrayList<>(DescribedRoute.of(nodes.client(1).get("/openapi.json").json()));
-        routes.removeIf(
-                route ->
-                        route.target().startsWith("/v1/cluster")
-                                || route.target().startsWith("/v1/keys")
-                                || route.target().contains("/live"));
-        routes.sort(
-                Comparator.comparing(
-                        route -> List.of("PUT", "POST", "GET", "DELETE").indexOf(route.method())));
+        List<DescribedRoute> routes = new ArrayList<>(
+                DescribedRoute.of(nodes.client(1).get("/openapi.json").json()));
+        routes.removeIf(route -> route.target().startsWith("/v1/cluster")
+                || route.target().startsWith("/v1/keys")
+                || route.target().contains("/live"));
+        routes.sort(Comparator.comparing(
+                route -> List.of("PUT", "POST", "GET", "DELETE").indexOf(route.method())));
         List<String> wrong = new ArrayList<>();
         for (DescribedRoute route : routes) {
-            List<Integer> statuses =
-                    NODES.stream().map(node -> route.send(nodes.client(node)).status()).toList();
+            List<Integer> statuses = NODES.stream()
+                    .map(node -> route.send(nodes.client(node)).status())
+                    .toList();
             if (statuses.stream().anyMatch(status -> status >= 500)
                     || (route.method().equals("GET") && Set.copyOf(statuses).size() > 1)) {
                 wrong.add(route + " " + statuses);
@@ -123,28 +115,22 @@ class NoReplicaIT {
         for (int i = 0; i < 8; i++) {
             Client http = nodes.client(1 + i % 3);
             http.put("/v1/accounts/saver" + i, Bodies.account("customer")).expect(201);
-            assertTrue(
-                    http.post(
-                                            "/v1/transfers",
-                                            Bodies.transfer(
-                                                    "striped", "saver" + i, "1.00", "t" + i))
-                                    .status()
-                            < 300);
+            assertTrue(http.post("/v1/transfers", Bodies.transfer("striped", "saver" + i, "1.00", "t" + i))
+                            .status()
+                    < 300);
         }
-        assertTrue(
-                nodes.client(2)
-                                .post(
-                                        "/v1/transfers",
-                                        Bodies.transfer("striped", "saver3", "1.00", "t0"))
-                                .status()
-                        >= 400);
+        assertTrue(nodes.client(2)
+                        .post("/v1/transfers", Bodies.transfer("striped", "saver3", "1.00", "t0"))
+                        .status()
+                >= 400);
 
         agreed(bank).has("/posted", "-8.00");
         agreed(bank + "/statement").has("/closing/balance", "-8.00");
         agreed("/v1/transfers/t5?from_account=striped").has("/to_account", "saver5");
         agreed("/v1/audit/trial-balance?" + STRONG).has("/balanced", "true");
         agreed("/v1/audit/trial-balance?cut=1:1,2:1,3:1,4:1").has("/balanced", "true");
-        assertEquals(8, agreed("/v1/accounts?prefix=saver").json().path("accounts").size());
+        assertEquals(
+                8, agreed("/v1/accounts?prefix=saver").json().path("accounts").size());
         Stream.of(
                         "/v1/events",
                         "/v1/transfers",
@@ -163,9 +149,7 @@ class NoReplicaIT {
                 .expect(201);
         for (int i = 0; i < 9; i++) {
             nodes.client(1)
-                    .post(
-                            "/v1/leaderboards/world/scores",
-                            json("{'user':'u" + i + "','score':" + i + "}"))
+                    .post("/v1/leaderboards/world/scores", json("{'user':'u" + i + "','score':" + i + "}"))
                     .expect(200);
         }
 
@@ -188,28 +172,23 @@ class NoReplicaIT {
     @Test
     void aTopicSpreadsOverTheLogsAndAGroupReadsItThroughAnyNode() {
         nodes.client(1).put("/v1/topics/wide", json("{'partitions':6}")).expect(201);
-        String messages =
-                IntStream.range(0, 6)
-                        .mapToObj(i -> "{'partition':" + i + ",'value':'v" + i + "'}")
-                        .collect(Collectors.joining(",", "{'messages':[", "]}"));
-        Got sent =
-                nodes.client(2)
-                        .post("/v1/topics/wide/messages", json(messages))
-                        .expect(200)
-                        .has("/results/4/partition", "4");
+        String messages = IntStream.range(0, 6)
+                .mapToObj(i -> "{'partition':" + i + ",'value':'v" + i + "'}")
+                .collect(Collectors.joining(",", "{'messages':[", "]}"));
+        Got sent = nodes.client(2)
+                .post("/v1/topics/wide/messages", json(messages))
+                .expect(200)
+                .has("/results/4/partition", "4");
         assertEquals(3, sent.header("Windlass-Position").split(",", -1).length);
 
         agreed("/v1/topics/wide/partitions").has("/partitions/5/end_offset", "1");
         agreed("/v1/topics/wide/partitions/4/messages").has("/messages/0/value", "v4");
-        Got polled =
-                nodes.client(3)
-                        .post("/v1/groups/all/poll", json("{'member':'m','topics':['wide']}"))
-                        .expect(200);
+        Got polled = nodes.client(3)
+                .post("/v1/groups/all/poll", json("{'member':'m','topics':['wide']}"))
+                .expect(200);
         assertEquals(6, polled.json().path("messages").size());
         nodes.client(1)
-                .post(
-                        "/v1/groups/all/ack",
-                        "{\"receipts\":" + polled.json().findValues("receipt") + "}")
+                .post("/v1/groups/all/ack", "{\"receipts\":" + polled.json().findValues("receipt") + "}")
                 .has("/counted", "6");
         nodes.client(2).delete("/v1/topics/wide").expect(200);
         nodes.client(3).put("/v1/topics/wide", json("{'partitions':6}")).expect(201);
@@ -226,14 +205,10 @@ class NoReplicaIT {
                 Iterator<String> messages = topic.iterator();
                 await(messages, "begin");
                 nodes.client(1)
-                        .post(
-                                "/v1/leaderboards/shown/scores",
-                                json("{'user':'n" + node + "','score':1}"))
+                        .post("/v1/leaderboards/shown/scores", json("{'user':'n" + node + "','score':1}"))
                         .expect(200);
                 nodes.client(1)
-                        .post(
-                                "/v1/topics/shown/messages",
-                                json("{'messages':[{'partition':1,'value':'late'}]}"))
+                        .post("/v1/topics/shown/messages", json("{'messages':[{'partition':1,'value':'late'}]}"))
                         .expect(200);
                 await(ranks.iterator(), "n" + node);
                 await(messages, "late");
@@ -246,16 +221,13 @@ class NoReplicaIT {
         RelayedPorts ports = new RelayedPorts(nodes);
         List<String> payees = IntStream.range(0, 8).mapToObj(i -> "payee" + i).toList();
         nodes.client(1).put("/v1/accounts/till", Bodies.account("external")).expect(201);
-        payees.forEach(
-                name ->
-                        nodes.client(2)
-                                .put("/v1/accounts/" + name, Bodies.account("customer"))
-                                .expect(201));
+        payees.forEach(name -> nodes.client(2)
+                .put("/v1/accounts/" + name, Bodies.account("customer"))
+                .expect(201));
         for (int node : NODES) {
             ports.pay(node, "till", payees);
             assertEquals(
-                    ports.leaders("money", node).stream().map(nodes::binaryPort).toList(),
-                    ports.movedPorts(node));
+                    ports.leaders("money", node).stream().map(nodes::binaryPort).toList(), ports.movedPorts(node));
         }
         agreed("/v1/accounts/till").has("/posted", "-0.24");
         payees.forEach(name -> agreed("/v1/accounts/" + name).has("/posted", "0.03"));
@@ -270,11 +242,10 @@ class NoReplicaIT {
         assertEquals(leaders, ports.kafkaLeaders(3, "led"));
         for (int i = 0; i < leaders.size(); i++) {
             String message = json("{'messages':[{'partition':" + i + ",'value':'v'}]}");
-            String position =
-                    nodes.client(1)
-                            .post("/v1/topics/led/messages", message)
-                            .expect(200)
-                            .header("Windlass-Position");
+            String position = nodes.client(1)
+                    .post("/v1/topics/led/messages", message)
+                    .expect(200)
+                    .header("Windlass-Position");
             String log = position.substring(0, position.indexOf(':'));
             for (JsonNode partition : nodes.cluster(1).path("partitions")) {
                 assertEquals(
@@ -291,27 +262,14 @@ class NoReplicaIT {
         String head = "type,reference,amount,currency,status,created_at\n";
         for (int node : NODES) {
             String day = "2020-01-0" + node;
-            String file =
-                    IntStream.range(0, 5_000)
-                            .mapToObj(
-                                    i ->
-                                            "charge,unknown-to-the-node-"
-                                                    + i
-                                                    + ",1.00,USD,succeeded,"
-                                                    + day
-                                                    + "T09:00:00Z\n")
-                            .collect(Collectors.joining("", head, ""));
+            String file = IntStream.range(0, 5_000)
+                    .mapToObj(i -> "charge,unknown-to-the-node-" + i + ",1.00,USD,succeeded," + day + "T09:00:00Z\n")
+                    .collect(Collectors.joining("", head, ""));
             String target = "/v1/reconciliations?psp=sandbox&date=" + day;
             Client http = nodes.client(node);
-            http.send("POST", target, "text/csv", file)
-                    .has("/lines", "5000")
-                    .has("/mismatches", "5000");
-            Got bad =
-                    http.send(
-                            "POST",
-                            target,
-                            "text/csv",
-                            file + "charge,last,many,USD,succeeded," + day + "T09:00:00Z\n");
+            http.send("POST", target, "text/csv", file).has("/lines", "5000").has("/mismatches", "5000");
+            Got bad = http.send(
+                    "POST", target, "text/csv", file + "charge,last,many,USD,succeeded," + day + "T09:00:00Z\n");
             assertTrue(bad.expect(400).body().contains("row 5002"), bad.body());
         }
     }
@@ -334,22 +292,15 @@ class NoReplicaIT {
     @Test
     void everyNodeReadsALocationHistoryAndTheSamplesOfAllNodes() {
         nodes.client(2)
-                .post(
-                        "/v1/locations",
-                        json("{'locations':[{'user':'walker','latitude':37.5,'longitude':127}]}"))
+                .post("/v1/locations", json("{'locations':[{'user':'walker','latitude':37.5,'longitude':127}]}"))
                 .expect(200);
 
         for (int node : NODES) {
             Await.untilAsserted(
-                    () ->
-                            nodes.client(node)
-                                    .get("/v1/users/walker/locations")
-                                    .has("/features/0/type", "Feature"));
-            Await.untilAsserted(
-                    () ->
-                            nodes.client(node)
-                                    .get("/api/v1/query?query=count(up%7Bjob=%22windlass%22%7D)")
-                                    .has("/data/result/0/value/1", "3"));
+                    () -> nodes.client(node).get("/v1/users/walker/locations").has("/features/0/type", "Feature"));
+            Await.untilAsserted(() -> nodes.client(node)
+                    .get("/api/v1/query?query=count(up%7Bjob=%22windlass%22%7D)")
+                    .has("/data/result/0/value/1", "3"));
         }
     }
 
@@ -358,32 +309,23 @@ class NoReplicaIT {
         List<String> users = IntStream.range(0, 9).mapToObj(i -> "saved" + i).toList();
         for (String user : users) {
             nodes.client(1)
-                    .post(
-                            "/v1/locations",
-                            json(
-                                    "{'locations':[{'user':'"
-                                            + user
-                                            + "','latitude':1,'longitude':2}]}"))
+                    .post("/v1/locations", json("{'locations':[{'user':'" + user + "','latitude':1,'longitude':2}]}"))
                     .expect(200);
         }
         users.forEach(user -> awaitHistory(nodes.client(1), user));
         String backup = own.resolve("backup").toString();
-        int lacking =
-                NODES.stream()
-                        .filter(node -> Files.exists(nodes.data(node).resolve("metrics/partial")))
-                        .findFirst()
-                        .orElseThrow();
+        int lacking = NODES.stream()
+                .filter(node -> Files.exists(nodes.data(node).resolve("metrics/partial")))
+                .findFirst()
+                .orElseThrow();
 
-        VerbRun.of("backup", "--data", nodes.data(lacking).toString(), "--to", backup).done();
-        VerbRun.of("restore", "--from", backup, "--data", own.resolve("1").toString()).done();
+        VerbRun.of("backup", "--data", nodes.data(lacking).toString(), "--to", backup)
+                .done();
+        VerbRun.of("restore", "--from", backup, "--data", own.resolve("1").toString())
+                .done();
 
-        try (PlacedNodes restored =
-                new PlacedNodes(
-                        own,
-                        1,
-                        "groups.money.partitions=4",
-                        "groups.live.partitions=3",
-                        "groups.queue.partitions=3")) {
+        try (PlacedNodes restored = new PlacedNodes(
+                own, 1, "groups.money.partitions=4", "groups.live.partitions=3", "groups.queue.partitions=3")) {
             users.forEach(user -> awaitHistory(restored.client(1), user));
             for (MainFlow flow : MainFlow.values()) {
                 flow.awaitEffect(restored.client(1), id(flow));
@@ -392,9 +334,6 @@ class NoReplicaIT {
     }
 
     static void awaitHistory(Client node, String user) {
-        Await.untilAsserted(
-                () ->
-                        node.get("/v1/users/" + user + "/locations")
-                                .has("/features/0/type", "Feature"));
+        Await.untilAsserted(() -> node.get("/v1/users/" + user + "/locations").has("/features/0/type", "Feature"));
     }
 }

@@ -16,14 +16,12 @@ final class OpenSocket implements WebSocket.Listener {
     private final WebSocket socket;
 
     OpenSocket(Client client, String target) {
-        URI address =
-                URI.create(client.base().resolve(target).toString().replaceFirst("http", "ws"));
-        socket =
-                client.http()
-                        .newWebSocketBuilder()
-                        .header("Authorization", "Bearer " + client.key())
-                        .buildAsync(address, this)
-                        .join();
+        URI address = URI.create(client.base().resolve(target).toString().replaceFirst("http", "ws"));
+        socket = client.http()
+                .newWebSocketBuilder()
+                .header("Authorization", "Bearer " + client.key())
+                .buildAsync(address, this)
+                .join();
     }
 
     /** Sends a message, and waits for one that contains {@code expected}. */

@@ -55,7 +55,8 @@ record RelayedPorts(PlacedNodes nodes) {
             for (var payee : on(loop, () -> client.accounts(to))) {
                 assertEquals(
                         0,
-                        on(loop, () -> client.transfer(UUID.randomUUID(), payer, payee, 1)).code());
+                        on(loop, () -> client.transfer(UUID.randomUUID(), payer, payee, 1))
+                                .code());
             }
         } finally {
             vertx.close().await();
@@ -71,10 +72,7 @@ record RelayedPorts(PlacedNodes nodes) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), nodes.binaryPort(node))) {
             socket.getOutputStream().write(ByteBufUtil.getBytes(hello));
             while (heard.ports.isEmpty()) {
-                side.feed(
-                        Unpooled.buffer()
-                                .writeByte(
-                                        new DataInputStream(socket.getInputStream()).readByte()));
+                side.feed(Unpooled.buffer().writeByte(new DataInputStream(socket.getInputStream()).readByte()));
             }
         }
         return heard.ports;
@@ -117,12 +115,13 @@ record RelayedPorts(PlacedNodes nodes) {
 
     /** The broker id of each partition's leader, after checking its address and replicas. */
     List<Integer> kafkaLeaders(int node, String topic) throws Exception {
-        try (Admin admin =
-                Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + nodes.kafkaPort(node)))) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + nodes.kafkaPort(node)))) {
             TopicDescription described =
                     admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic);
             for (TopicPartitionInfo partition : described.partitions()) {
-                assertEquals(nodes.kafkaPort(partition.leader().id()), partition.leader().port());
+                assertEquals(
+                        nodes.kafkaPort(partition.leader().id()),
+                        partition.leader().port());
                 assertEquals(List.of(partition.leader()), partition.replicas());
             }
             return described.partitions().stream()

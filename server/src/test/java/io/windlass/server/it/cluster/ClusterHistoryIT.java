@@ -24,7 +24,8 @@ class ClusterHistoryIT {
     private static final String PAST = "/v1/accounts/alice/explain?at_position=1:1000";
     private static final String OLDEST = TOPIC + "/partitions/0/messages?limit=1&offset=earliest";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void nodesGetWhatTheyLackFromTheOthers() throws Exception {
@@ -34,7 +35,10 @@ class ClusterHistoryIT {
 
             cluster.run("start");
             fill(cluster.client(1));
-            String past = cluster.client(1).get(PAST + "&consistency=strong").expect(200).body();
+            String past = cluster.client(1)
+                    .get(PAST + "&consistency=strong")
+                    .expect(200)
+                    .body();
             cluster.run("stop");
 
             // when a start finds a flipped byte, and looks at the old segments
@@ -75,10 +79,9 @@ class ClusterHistoryIT {
         }
         http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
         http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
-        String lines =
-                IntStream.range(0, 15_000)
-                        .mapToObj(i -> Bodies.transfer("bank", "alice", "1.00", "t-" + i) + "\n")
-                        .collect(Collectors.joining());
+        String lines = IntStream.range(0, 15_000)
+                .mapToObj(i -> Bodies.transfer("bank", "alice", "1.00", "t-" + i) + "\n")
+                .collect(Collectors.joining());
         http.send("POST", "/v1/transfers/batch", "application/x-ndjson", lines).expect(200);
     }
 

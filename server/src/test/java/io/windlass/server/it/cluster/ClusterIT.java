@@ -23,15 +23,20 @@ class ClusterIT {
     private static final int TRANSFERS = 30;
     private static final String STRONG = "?consistency=strong";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void whatWasAcknowledgedOutlivesTheLeader() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");
             // given money that moved through every node
-            cluster.client(1).put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-            cluster.client(2).put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+            cluster.client(1)
+                    .put("/v1/accounts/bank", Bodies.account("external"))
+                    .expect(201);
+            cluster.client(2)
+                    .put("/v1/accounts/alice", Bodies.account("customer"))
+                    .expect(201);
             transfer(cluster, NODES, "before");
             // when the leader is killed
             int leader = cluster.leader(1, 1);
@@ -88,8 +93,12 @@ class ClusterIT {
     void nodesComeAndGoWhileOthersServe() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {
             cluster.run("start");
-            cluster.client(1).put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-            cluster.client(1).put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+            cluster.client(1)
+                    .put("/v1/accounts/bank", Bodies.account("external"))
+                    .expect(201);
+            cluster.client(1)
+                    .put("/v1/accounts/alice", Bodies.account("customer"))
+                    .expect(201);
             transfer(cluster, NODES, "before");
             // when one is added, one loses its disk, and two of four are removed
             cluster.run("add");
@@ -126,24 +135,17 @@ class ClusterIT {
     }
 
     /** Fails unless all nodes have the same rows and this balance. */
-    private static void alike(Cluster cluster, List<Integer> nodes, String balance)
-            throws IOException {
+    private static void alike(Cluster cluster, List<Integer> nodes, String balance) throws IOException {
         for (int node : nodes) {
-            cluster.client(node)
-                    .get("/v1/accounts/alice" + STRONG)
-                    .expect(200)
-                    .has("/posted", balance);
+            cluster.client(node).get("/v1/accounts/alice" + STRONG).expect(200).has("/posted", balance);
         }
-        List<String> digests =
-                nodes.stream()
-                        .map(
-                                node ->
-                                        cluster.client(node)
-                                                .get("/v1/audit/digest?partition=1")
-                                                .expect(200)
-                                                .body())
-                        .distinct()
-                        .toList();
+        List<String> digests = nodes.stream()
+                .map(node -> cluster.client(node)
+                        .get("/v1/audit/digest?partition=1")
+                        .expect(200)
+                        .body())
+                .distinct()
+                .toList();
         assertEquals(1, digests.size(), digests::toString);
     }
 }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterRestoreIT {
     private static final String ALICE = "/v1/accounts/alice?consistency=strong";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void oneNodesBackupBringsTheClusterBack() throws Exception {

@@ -23,7 +23,9 @@ class PlacementIT {
     private static final String PARTITIONS = "groups.money.partitions=4";
     private static final int ACCOUNTS = 8;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private int rounds;
 
     @Test
@@ -37,7 +39,9 @@ class PlacementIT {
             nodes.list(4);
             nodes.start(4);
             nodes.client(4);
-            Got plan = nodes.client(1).post("/v1/cluster/rebalance?dry_run=true", "").expect(200);
+            Got plan = nodes.client(1)
+                    .post("/v1/cluster/rebalance?dry_run=true", "")
+                    .expect(200);
             assertEquals(List.of("4", "4"), plan.json().findValuesAsText("to"));
             assertEquals(List.of(0, 2, 3, 3), shares(nodes, 1, 2, 3, 4));
             nodes.client(4).post("/v1/cluster/rebalance", "").expect(202);
@@ -60,9 +64,7 @@ class PlacementIT {
             assertEquals(List.of(0, 2, 3, 3), shares(nodes, 1, 2, 3, 4));
             pay(nodes, 2, 3, 4);
             Await.until(() -> !nodes.cluster(3).path("rebalancing").asBoolean());
-            assertEquals(
-                    List.of("2", "3", "4"),
-                    nodes.cluster(3).path("nodes").findValuesAsText("name"));
+            assertEquals(List.of("2", "3", "4"), nodes.cluster(3).path("nodes").findValuesAsText("name"));
             nodes.client(3).post("/v1/cluster/remove?node=4", "").expect(200);
             Got tooFew = nodes.client(3).post("/v1/cluster/remove?node=2", "").expect(400);
             assertTrue(tooFew.body().contains("fewer than their 2 replicas"), tooFew::body);
@@ -78,16 +80,17 @@ class PlacementIT {
             String id = nodes.client(1).get("/v1/info").at("/cluster_id");
             assertEquals(
                     "{\"moves\":[]}",
-                    nodes.client(1).post("/v1/cluster/rebalance", "").expect(202).body());
+                    nodes.client(1)
+                            .post("/v1/cluster/rebalance", "")
+                            .expect(202)
+                            .body());
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
                 nodes.start(node, "peers.replicas=1");
                 nodes.client(node);
             }
-            Got plan =
-                    Await.until(
-                            () -> nodes.client(2).post("/v1/cluster/rebalance?dry_run=true", ""),
-                            got -> got.status() == 200);
+            Got plan = Await.until(
+                    () -> nodes.client(2).post("/v1/cluster/rebalance?dry_run=true", ""), got -> got.status() == 200);
             assertEquals(8, plan.json().path("moves").size());
             assertEquals(List.of(4, 4, 4), shares(nodes, 1, 2, 3));
             nodes.client(2).post("/v1/cluster/rebalance", "").expect(202);
@@ -119,11 +122,7 @@ class PlacementIT {
             nodes.start(1, nodes.listing(1, 2, 3));
             pay(nodes, 1);
             Await.until(
-                    () ->
-                            nodes.client(1)
-                                    .get("/metrics")
-                                    .body()
-                                    .contains("windlass_partitions_under_replicated 0"));
+                    () -> nodes.client(1).get("/metrics").body().contains("windlass_partitions_under_replicated 0"));
 
             nodes.stop(5);
             Await.until(
@@ -135,8 +134,7 @@ class PlacementIT {
             nodes.start(5, nodes.listing(2, 5));
             Await.until(() -> nodes.isRemoved(5));
             assertEquals(
-                    List.of("1", "2", "3", "4"),
-                    nodes.cluster(4).path("nodes").findValuesAsText("name"));
+                    List.of("1", "2", "3", "4"), nodes.cluster(4).path("nodes").findValuesAsText("name"));
             pay(nodes, 4);
         }
     }
@@ -145,12 +143,7 @@ class PlacementIT {
     @Tag("long")
     void aNodeIsReadyWhileMostPartitionsHaveALeader() throws IOException {
         try (PlacedNodes nodes =
-                new PlacedNodes(
-                        directory,
-                        3,
-                        "groups.money.partitions=6",
-                        "peers.replicas=1",
-                        "systems=wallet")) {
+                new PlacedNodes(directory, 3, "groups.money.partitions=6", "peers.replicas=1", "systems=wallet")) {
             Client stays = nodes.client(1);
             nodes.client(2);
             nodes.client(3);
@@ -165,22 +158,15 @@ class PlacementIT {
     @Test
     @Tag("long")
     void aRemovalNamesTheGroupsThatAreSwitchedOffAndEndsWhenTheyAreOn() throws IOException {
-        try (PlacedNodes nodes =
-                new PlacedNodes(directory, 3, "peers.replicas=3", "systems=wallet,queue")) {
+        try (PlacedNodes nodes = new PlacedNodes(directory, 3, "peers.replicas=3", "systems=wallet,queue")) {
             nodes.client(1).put("/v1/topics/kept", "{}").expect(201);
             restart(nodes, "systems=wallet");
-            Await.until(
-                    () ->
-                            nodes.client(1)
-                                            .post("/v1/cluster/remove?node=3&force=true", "")
-                                            .status()
-                                    == 200);
-            Await.until(
-                    () ->
-                            nodes.cluster(1)
-                                    .path("moves")
-                                    .findValuesAsText("state")
-                                    .equals(List.of("switched_off")));
+            Await.until(() -> nodes.client(1)
+                            .post("/v1/cluster/remove?node=3&force=true", "")
+                            .status()
+                    == 200);
+            Await.until(() ->
+                    nodes.cluster(1).path("moves").findValuesAsText("state").equals(List.of("switched_off")));
             restart(nodes, "systems=wallet,queue");
             Await.until(() -> nodes.isRemoved(3));
             nodes.client(1).get("/v1/topics/kept").expect(200);
@@ -196,16 +182,14 @@ class PlacementIT {
 
     /** The number of shares into which a node divides the memory of money. */
     private static long ways(Client client) {
-        double share =
-                client.get("/metrics")
-                        .body()
-                        .lines()
-                        .filter(line -> line.startsWith("windlass_table_limit_bytes{"))
-                        .filter(line -> line.matches(".*partition=\"[1-4]\".*"))
-                        .mapToDouble(
-                                line -> Double.parseDouble(line.substring(line.indexOf("} ") + 2)))
-                        .max()
-                        .orElseThrow();
+        double share = client.get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("windlass_table_limit_bytes{"))
+                .filter(line -> line.matches(".*partition=\"[1-4]\".*"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.indexOf("} ") + 2)))
+                .max()
+                .orElseThrow();
         return Math.round(Long.parseLong(client.get("/v1/info").at("/limits/table_bytes")) / share);
     }
 
@@ -224,31 +208,30 @@ class PlacementIT {
         for (int node : through) {
             rounds++;
             for (int i = 0; i < ACCOUNTS; i++) {
-                String body =
-                        "{\"from_account\":\"a"
-                                + i
-                                + ":bank\",\"to_account\":\"a"
-                                + i
-                                + "\",\"amount\":\"1.00\",\"currency\":\"USD\","
-                                + "\"transaction_id\":\"t"
-                                + rounds
-                                + "\"}";
-                nodes.client(node)
-                        .post("/v1/wallet/balance-transfer", body)
-                        .has("/to_balance", rounds + ".00");
+                String body = "{\"from_account\":\"a"
+                        + i
+                        + ":bank\",\"to_account\":\"a"
+                        + i
+                        + "\",\"amount\":\"1.00\",\"currency\":\"USD\","
+                        + "\"transaction_id\":\"t"
+                        + rounds
+                        + "\"}";
+                nodes.client(node).post("/v1/wallet/balance-transfer", body).has("/to_balance", rounds + ".00");
             }
         }
     }
 
     /** The numbers of partitions on the disks of nodes, the lowest first. */
     private static List<Integer> shares(PlacedNodes nodes, int... numbers) {
-        return IntStream.of(numbers).mapToObj(node -> share(nodes.data(node))).sorted().toList();
+        return IntStream.of(numbers)
+                .mapToObj(node -> share(nodes.data(node)))
+                .sorted()
+                .toList();
     }
 
     private static int share(Path data) {
-        return (int)
-                IntStream.rangeClosed(1, 4)
-                        .filter(partition -> Files.exists(data.resolve("partitions/" + partition)))
-                        .count();
+        return (int) IntStream.rangeClosed(1, 4)
+                .filter(partition -> Files.exists(data.resolve("partitions/" + partition)))
+                .count();
     }
 }

@@ -30,7 +30,8 @@ class QuarantineIT {
     /** More than lie between two positions at which replicas compare their rows. */
     private static final int TRANSFERS = 4_500;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aReplicaThatDivergesIsQuarantinedWhileTheOthersGoOn() throws Exception {
@@ -48,8 +49,7 @@ class QuarantineIT {
             first.post("/v1/transfers/batch", batch()).expect(200);
             // then that one says what it is, and nothing else
             Client third = cluster.client(3);
-            Await.untilAsserted(
-                    () -> third.get("/v1/audit/digest?partition=1").has("/quarantined", "true"));
+            Await.untilAsserted(() -> third.get("/v1/audit/digest?partition=1").has("/quarantined", "true"));
             third.get("/v1/info").has("/partitions/0/role", "quarantined");
             third.get("/health/ready").expect(503);
             third.get("/v1/accounts/plantet").expect(503);
@@ -77,8 +77,7 @@ class QuarantineIT {
 
     /** Changes a word in the frames at the beginning of a log. */
     private static void rename(Path log, String from, String to) throws IOException {
-        try (FileChannel file =
-                FileChannel.open(log, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel file = FileChannel.open(log, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer bytes = ByteBuffer.allocate(READ_BYTES).order(ByteOrder.LITTLE_ENDIAN);
             file.read(bytes, 0);
             bytes.flip();

@@ -19,8 +19,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AppsConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-    @TempDir private static Path data;
-    @TempDir private static Path profile;
+    @TempDir
+    private static Path data;
+
+    @TempDir
+    private static Path profile;
+
     private static RunningServer server;
     private static Client api;
     private static ConsoleUser user;
@@ -77,9 +81,7 @@ class AppsConsoleIT {
     @ValueSource(ints = {DESKTOP, PHONE})
     void aBusinessIsFoundOnTheMapAndGetsOtherHours(int width) {
         opensSampleOf("Places", width).sees("Natural Earth");
-        user.browser()
-                .evaluate(
-                        """
+        user.browser().evaluate("""
                         const sheet = document.querySelector('w-map [role=application]');
                         const { x, y, width, height } = sheet.getBoundingClientRect();
                         sheet.dispatchEvent(new MouseEvent('click',

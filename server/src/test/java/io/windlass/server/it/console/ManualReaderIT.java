@@ -13,20 +13,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A reader of the manual in a browser. */
 class ManualReaderIT {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aReaderSearchesCopiesAndFindsAnEndpoint() throws Exception {
         try (RunningServer server = Launch.on(directory.resolve("data")).startReady();
-                ConsoleUser user =
-                        new ConsoleUser(directory.resolve("browser"), server.client().base())) {
+                ConsoleUser user = new ConsoleUser(
+                        directory.resolve("browser"), server.client().base())) {
             for (int width : List.of(ConsoleUser.DESKTOP, ConsoleUser.PHONE)) {
                 searches(user.opens("/docs/", width));
                 copies(user.opens("/docs/quick-start", width));
-                user.goesTo("Reference")
-                        .clicks("HTTP API")
-                        .browser()
-                        .arrive("window.SwaggerUIBundle");
+                user.goesTo("Reference").clicks("HTTP API").browser().arrive("window.SwaggerUIBundle");
                 findsAnEndpoint(user);
             }
         }
@@ -45,8 +43,7 @@ class ManualReaderIT {
     /** A headless page may not read the clipboard, so the test listens to what is written. */
     private static void copies(ConsoleUser user) {
         Browser browser = user.browser();
-        browser.evaluate(
-                "navigator.clipboard.writeText = async (text) => { window.copied = text; }");
+        browser.evaluate("navigator.clipboard.writeText = async (text) => { window.copied = text; }");
         browser.arrive("document.querySelector('.session button')");
         browser.evaluate("document.querySelector('.session button').click()");
         assertEquals("scripts/run", browser.evaluate("window.copied"));
@@ -66,8 +63,7 @@ class ManualReaderIT {
     }
 
     private static void press(Browser browser, String key) {
-        browser.evaluate(
-                "document.activeElement.dispatchEvent("
-                        + ("new KeyboardEvent('keydown', {key: '" + key + "', bubbles: true}))"));
+        browser.evaluate("document.activeElement.dispatchEvent("
+                + ("new KeyboardEvent('keydown', {key: '" + key + "', bubbles: true}))"));
     }
 }

@@ -27,8 +27,7 @@ class MetricsConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
     /** One alert in each state. The host of the firing one needs escapes in a matcher. */
-    private static final String RULES =
-            """
+    private static final String RULES = """
             name: disks
             interval: 1s
             rules:
@@ -38,11 +37,9 @@ class MetricsConsoleIT {
                 annotations: {summary: "%s", runbook: "javascript:alert(1)"}
               - {alert: Slow, expr: vector(1) > 0 and vector(2) > 1, labels: {rack: a, tier: low}}
               - {alert: Warm, expr: vector(1), for: 1h, labels: {severity: warning}}
-            """
-                    .formatted(MARKUP);
+            """.formatted(MARKUP);
 
-    private static final String ROUTING =
-            """
+    private static final String ROUTING = """
             route:
               receiver: tickets
               group_wait: 1h
@@ -51,12 +48,15 @@ class MetricsConsoleIT {
             receivers: [{name: tickets}, {name: dba}]
             """;
 
-    private static final String LINES =
-            "Chart.getChart(document.querySelector('canvas')).data.datasets"
-                    + ".map(line => line.label + ' ' + line.data.at(-1).y).join()";
+    private static final String LINES = "Chart.getChart(document.querySelector('canvas')).data.datasets"
+            + ".map(line => line.label + ' ' + line.data.at(-1).y).join()";
 
-    @TempDir private static Path data;
-    @TempDir private static Path profile;
+    @TempDir
+    private static Path data;
+
+    @TempDir
+    private static Path profile;
+
     private static RunningServer server;
     private static Client owner;
     private static ConsoleUser user;
@@ -156,7 +156,8 @@ class MetricsConsoleIT {
     @Test
     void routingShowsNoSecretAndAReaderChangesNothing() {
         JsonObject webhook = JsonObject.of("url", owner.base() + "/hook?token=hush");
-        owner.put("/v1/receivers/chat", JsonObject.of("webhook", webhook).encode()).expect(200);
+        owner.put("/v1/receivers/chat", JsonObject.of("webhook", webhook).encode())
+                .expect(200);
         signIn(OWNER.text(), "/console/alerts/routing", PHONE).sees("severity = page dba");
         user.sees("webhook " + owner.base().getAuthority()).seesNo("hush").findsNoFault("routing");
         user.clicks("Send test").clicks("Send test").sees("failed status").seesNo("hush");
@@ -168,9 +169,7 @@ class MetricsConsoleIT {
 
     private static void awaitLines(String lines) {
         user.browser()
-                .await(
-                        "(() => { try { return %s === '%s'; } catch { return false; } })()"
-                                .formatted(LINES, lines));
+                .await("(() => { try { return %s === '%s'; } catch { return false; } })()".formatted(LINES, lines));
     }
 
     private static ConsoleUser signIn(String key, String path, int width) {

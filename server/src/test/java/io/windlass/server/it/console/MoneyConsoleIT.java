@@ -25,8 +25,7 @@ class MoneyConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
     /** The network loses the answer to the next POST, and a gateway refuses the one after it. */
-    private static final String BAD_NETWORK =
-            """
+    private static final String BAD_NETWORK = """
             {
               const real = fetch;
               let posts = 0;
@@ -43,8 +42,12 @@ class MoneyConsoleIT {
               true
             }""";
 
-    @TempDir private static Path data;
-    @TempDir private static Path profile;
+    @TempDir
+    private static Path data;
+
+    @TempDir
+    private static Path profile;
+
     private static RunningServer server;
     private static Client http;
     private static ConsoleUser user;
@@ -75,7 +78,9 @@ class MoneyConsoleIT {
         user.browser().await("document.querySelector('dialog .error, dialog .notice')");
         // This amount is 2^53 + 1 cents, which no double holds.
         user.fills("Amount", "90071992547409.93");
-        confirmsThreeTimes("Transfer").sees("90,071,992,547,409.93 SAMPLE succeeded").sees(MARKUP);
+        confirmsThreeTimes("Transfer")
+                .sees("90,071,992,547,409.93 SAMPLE succeeded")
+                .sees(MARKUP);
         user.sees("Phases").findsNoFault("transfer").clicks("Reverse").fills("Amount", "0.1");
         confirmsThreeTimes("Reverse").sees("Reversed 0.10 SAMPLE");
         assertBalance(name, "90071992547409.83");
@@ -94,7 +99,8 @@ class MoneyConsoleIT {
         user.opens("/console/wallet/events?account_id=poor", DESKTOP).sees("Waiting for the next");
         user.clicks("Transfer").fills("From", "poor").fills("To", "mint").fills("Amount", "5");
         user.clicks("Transfer").sees("too little money");
-        http.post(Bodies.TRANSFER_PATH, Bodies.transfer("mint", "poor", "7.00", "m-1")).expect(200);
+        http.post(Bodies.TRANSFER_PATH, Bodies.transfer("mint", "poor", "7.00", "m-1"))
+                .expect(200);
         user.sees("transfer.succeeded 7.00 USD").clicks("Transfer").sees("5.00 USD succeeded");
         assertBalance("poor", "2.00");
 
@@ -119,9 +125,7 @@ class MoneyConsoleIT {
         user.clicks("Mark delivered").clicks("Mark delivered").sees("2,500 JPY is payable");
         user.findsNoFault("payment").clicks(seller).clicks("Pay out").fills("Amount", "1000");
         confirmsThreeTimes("Pay out").sees("1,000 JPY paid").findsNoFault("seller");
-        http.get("/v1/sellers/" + seller + "/balance")
-                .has("/payable", "1500")
-                .has("/paid_out", "1000");
+        http.get("/v1/sellers/" + seller + "/balance").has("/payable", "1500").has("/paid_out", "1000");
     }
 
     @Test
@@ -167,7 +171,8 @@ class MoneyConsoleIT {
         user.browser().evaluate("document.forms[0].card_number.value = '4242 4242 4242 4242'");
         user.browser().evaluate("document.querySelector('form button').click()");
         user.browser().arrive("document.title.startsWith('Ann Lee paid')");
-        user.opens("/console/wallet/accounts/payments:pending:hotel:inn", DESKTOP).sees("+120.00");
+        user.opens("/console/wallet/accounts/payments:pending:hotel:inn", DESKTOP)
+                .sees("+120.00");
 
         // Earlier releases gave this address to the provider as the return URL.
         user.opens("/console/hotel?reservation=" + stay, DESKTOP).clicks("Cancel reservation");
@@ -191,9 +196,13 @@ class MoneyConsoleIT {
         user.sees("The guest pays 120.00 SAMPLE.").fills("Account", "sample-dev");
         http.get(stay).has("/total", "120.00");
         confirmsThreeTimes("Confirm change").sees("The reservation is changed.");
-        http.get(stay).has("/total", "240.00").has("/check_out", night.plusDays(2).toString());
+        http.get(stay)
+                .has("/total", "240.00")
+                .has("/check_out", night.plusDays(2).toString());
 
-        user.sees("2 nights").clicks("Change stay").fills("Check-in", night.plusDays(1).toString());
+        user.sees("2 nights")
+                .clicks("Change stay")
+                .fills("Check-in", night.plusDays(1).toString());
         user.clicks("Change stay").sees("The guest gets back 120.00 SAMPLE.");
         user.clicks("Confirm change").sees("Refund of 120.00 SAMPLE");
         http.get(stay).has("/total", "120.00");
@@ -219,15 +228,15 @@ class MoneyConsoleIT {
         user.clicks("Resolve", "missing-here").fills("Reason", MARKUP).clicks("Resolve");
         user.sees("accept: " + MARKUP).findsNoFault("reconciliation");
         var resolutions = http.get(mismatches).json().findValuesAsText("resolution");
-        assertEquals(1, resolutions.stream().filter(("accept: " + MARKUP)::equals).count());
+        assertEquals(
+                1, resolutions.stream().filter(("accept: " + MARKUP)::equals).count());
     }
 
     /** Confirms the open dialog until the node's answer comes through. */
     private static ConsoleUser confirmsThreeTimes(String label) {
         user.browser().evaluate(BAD_NETWORK);
         user.clicks(label).sees("may or may not have been executed");
-        assertEquals(
-                null, user.browser().evaluate("document.querySelector('dialog input:enabled')"));
+        assertEquals(null, user.browser().evaluate("document.querySelector('dialog input:enabled')"));
         user.clicks(label).sees("Too many requests").clicks(label);
         user.browser().await("document.querySelector('dialog') === null");
         return user;

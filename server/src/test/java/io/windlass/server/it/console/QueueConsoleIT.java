@@ -23,8 +23,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QueueConsoleIT {
     private static final String MARKUP = "<img src=x onerror=alert(1)>";
 
-    @TempDir private static Path data;
-    @TempDir private static Path profile;
+    @TempDir
+    private static Path data;
+
+    @TempDir
+    private static Path profile;
+
     private static RunningServer server;
     private static Client client;
     private static ConsoleUser user;
@@ -59,7 +63,9 @@ class QueueConsoleIT {
         var polled = client.post(group + "/poll", poll).has("/messages/0/headers/trace", "a:1");
         String receipts = "{\"receipts\":[\"" + polled.at("/messages/0/receipt") + "\"]";
         client.post(group + "/nack", receipts + ",\"reason\":\"no paper\"}").expect(200);
-        user.opens("/", width).clicks("The topic " + topic + " has dead letters").sees("no paper");
+        user.opens("/", width)
+                .clicks("The topic " + topic + " has dead letters")
+                .sees("no paper");
         user.findsNoFault("queue-dead-letters").clicks("Redrive").fills("Reason", "refilled");
         user.clicks("Redrive").sees("No dead letters.");
         client.post(group + "/poll", poll).has("/messages/0/key", MARKUP);
@@ -83,15 +89,10 @@ class QueueConsoleIT {
     void theListPagesBackwardsFollowsNewMessagesAndFindsAKey() {
         client.put("/v1/topics/clicks", "{\"partitions\":2}").expect(201);
         String message = "{\"partition\":1,\"key\":\"k%d\",\"value\":\"click %<d.\"}";
-        send(
-                "clicks",
-                IntStream.range(0, 1_000).mapToObj(message::formatted).collect(joining(",")));
+        send("clicks", IntStream.range(0, 1_000).mapToObj(message::formatted).collect(joining(",")));
         send("clicks", "{\"partition\":1,\"value\":\"last click\"}");
         user.opens("/console/queue", PHONE).clicks("clicks").sees("last click");
-        send(
-                "clicks",
-                "{\"partition\":0,\"key\":\"YW5uYQ==\","
-                        + "\"value\":\"/0dJRg==\",\"encoding\":\"base64\"}");
+        send("clicks", "{\"partition\":0,\"key\":\"YW5uYQ==\"," + "\"value\":\"/0dJRg==\",\"encoding\":\"base64\"}");
         user.sees("anna binary ff 47 49 46").findsNoFault("queue-messages");
         assertEquals("0:0 1:1000 1:977", shownOffsets());
         user.clicks("Older messages").sees("paused");
@@ -119,8 +120,6 @@ class QueueConsoleIT {
     /** The first two and the last message of the list. */
     private static Object shownOffsets() {
         return user.browser()
-                .evaluate(
-                        "[0, 1, -1].map(i => [...document.querySelectorAll('td a')].at(i).text)"
-                                + ".join(' ')");
+                .evaluate("[0, 1, -1].map(i => [...document.querySelectorAll('td a')].at(i).text)" + ".join(' ')");
     }
 }

@@ -24,8 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShellConsoleIT {
     private static final KeySecret OWNER = KeySecret.draw(new Random(5));
 
-    @TempDir private static Path data;
-    @TempDir private static Path profile;
+    @TempDir
+    private static Path data;
+
+    @TempDir
+    private static Path profile;
+
     private static RunningServer server;
     private static Client owner;
     private static ConsoleUser user;
@@ -46,7 +50,8 @@ class ShellConsoleIT {
 
     @Test
     void aWrongKeyIsNamedAndAKeyThatEndsSignsItsTabOut() {
-        var key = owner.post("/v1/keys", "{\"name\":\"brief\",\"grants\":[\"read\"]}").expect(201);
+        var key = owner.post("/v1/keys", "{\"name\":\"brief\",\"grants\":[\"read\"]}")
+                .expect(201);
         signIn("windlass_wrong", "/console/cluster", PHONE).sees("does not know this key");
         user.findsNoFault("sign-in");
         signIn(key.at("/key"), "/console/cluster", PHONE).sees("Partitions");
@@ -62,10 +67,7 @@ class ShellConsoleIT {
         user.goesTo("Keys").sees("wallet:write:shop-").cannotClick("Create key");
         user.goesTo("Overview").cannotClick("Load all samples").findsNoFault("few-grants");
         user.searches("shop-1").sees("Nothing that this key can read has this id.");
-        Object allowed =
-                user.browser()
-                        .evaluate(
-                                """
+        Object allowed = user.browser().evaluate("""
                                 import('/console/core/session.js').then(({ may }) => [
                                   'wallet:write', 'wallet:write:shop-1', 'wallet:write:bank',
                                   'wallet:read', 'leaderboards:write', 'leaderboards:read',
@@ -84,8 +86,7 @@ class ShellConsoleIT {
         user.searches("sample-harbour").sees("Hotel Harbour").sees("Business Harbour");
         user.findsNoFault("search");
         user.searches("sample-orders").sees("ordered lunch");
-        assertEquals(
-                true, user.browser().evaluate("location.pathname.startsWith('/console/queue/')"));
+        assertEquals(true, user.browser().evaluate("location.pathname.startsWith('/console/queue/')"));
         user.searches("<b>nothing</b>").sees("<b>nothing</b>").sees("Nothing has this id");
         user.goesTo("Overview").clicks("Remove samples").clicks("Remove samples");
         user.sees("The sample is removed.").seesNo("5 businesses");
@@ -122,22 +123,19 @@ class ShellConsoleIT {
         user.clicks("Done").sees("k" + width).findsNoFault("keys");
         user.goesTo("Cluster").sees("leader").findsNoFault("cluster").clicks("Load");
         user.browser()
-                .await(
-                        "Chart.getChart(document.querySelectorAll('canvas')[1])"
-                                + ".data.datasets[1].data.some(point => point.y > 0)"
-                                + " || !fetch('/v1/accounts')");
+                .await("Chart.getChart(document.querySelectorAll('canvas')[1])"
+                        + ".data.datasets[1].data.some(point => point.y > 0)"
+                        + " || !fetch('/v1/accounts')");
         user.findsNoFault("load");
     }
 
     @Test
     void theNodeServesItsPagesAndNoOtherResource() {
         Client anybody = server.client();
-        for (String path :
-                List.of("", "/", "/hotel", "/wallet/", "/wallet/accounts/a.js", "/core/api.js")) {
+        for (String path : List.of("", "/", "/hotel", "/wallet/", "/wallet/accounts/a.js", "/core/api.js")) {
             anybody.get("/console" + path).expect(200);
         }
-        for (String path :
-                List.of("nothing", "core", "%2E%2E/sample/sample.json", "a%2F..%2Fx.js")) {
+        for (String path : List.of("nothing", "core", "%2E%2E/sample/sample.json", "a%2F..%2Fx.js")) {
             anybody.get("/console/" + path).expect(404);
         }
         String tag = anybody.get("/console/main.js").header("ETag");

@@ -29,17 +29,18 @@ import org.junit.jupiter.api.io.TempDir;
 class FriendsIT {
     private static final String JSON = "application/json";
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
     @BeforeAll
     static void start() throws IOException {
-        server =
-                Launch.on(data)
-                        .with("groups.live.partitions=3")
-                        .with("friends.inactive.seconds=3")
-                        .startReady();
+        server = Launch.on(data)
+                .with("groups.live.partitions=3")
+                .with("friends.inactive.seconds=3")
+                .startReady();
         http = server.client();
     }
 
@@ -102,8 +103,8 @@ class FriendsIT {
     void whoOnlyListensGetsEvents() throws Exception {
         befriend("eva", "finn");
         report("eva", -33, 151);
-        HttpRequest request =
-                HttpRequest.newBuilder(http.base().resolve("/v1/friends/live?user=eva")).build();
+        HttpRequest request = HttpRequest.newBuilder(http.base().resolve("/v1/friends/live?user=eva"))
+                .build();
         HttpResponse<Stream<String>> response =
                 HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofLines());
         Iterator<String> events =
@@ -143,12 +144,10 @@ class FriendsIT {
         Got first = http.get("/v1/users?prefix=list-&limit=3").expect(200);
         Got last = http.get("/v1/users?prefix=list-&cursor=" + first.at("/next_cursor"));
         // then
-        assertEquals(
-                List.of("list-a", "list-b", "list-c"), first.json().findValuesAsText("user_id"));
+        assertEquals(List.of("list-a", "list-b", "list-c"), first.json().findValuesAsText("user_id"));
         assertEquals(List.of("list-d"), last.json().findValuesAsText("user_id"));
-        String edit =
-                "/v1/users/list-a?if_match="
-                        + http.get("/v1/users/list-a").header("ETag").replace("\"", "%22");
+        String edit = "/v1/users/list-a?if_match="
+                + http.get("/v1/users/list-a").header("ETag").replace("\"", "%22");
         http.put(edit, "{\"name\":\"A\"}").expect(200);
         http.put(edit, "{\"name\":\"B\"}").expect(412);
     }
@@ -156,11 +155,8 @@ class FriendsIT {
     @Test
     void aThousandLocationsFitOneRequestAndABadOneIsNamed() {
         String one = "{\"user\":\"%s\",\"latitude\":37.5,\"longitude\":127.1,\"accuracy_m\":%d}";
-        List<String> all =
-                new ArrayList<>(Collections.nCopies(1_000, one.formatted("k".repeat(256), 12)));
-        http.post("/v1/locations", "{\"locations\":" + all + "}")
-                .expect(200)
-                .has("/accepted", "1000");
+        List<String> all = new ArrayList<>(Collections.nCopies(1_000, one.formatted("k".repeat(256), 12)));
+        http.post("/v1/locations", "{\"locations\":" + all + "}").expect(200).has("/accepted", "1000");
         // when
         all.set(57, one.formatted("kim", -1));
         // then
@@ -178,11 +174,8 @@ class FriendsIT {
             for (String user : List.of("ann", "ben", "cy")) {
                 client.post("/v1/locations", "{\"locations\":[" + at.formatted(user, 10) + "]}")
                         .expect(200);
-                Await.until(
-                        () ->
-                                client.get("/v1/users/" + user + "/locations")
-                                        .body()
-                                        .contains("Point"));
+                Await.until(() ->
+                        client.get("/v1/users/" + user + "/locations").body().contains("Point"));
             }
             client.delete("/v1/users/cy").expect(200);
             client.put("/v1/users/ann/friends/cy", "{}").expect(201);
@@ -190,13 +183,22 @@ class FriendsIT {
         // when
         try (RunningServer node = Launch.on(place).startReady()) {
             // then
-            Await.until(
-                    () -> node.client().get("/v1/users/ann/friends/nearby").body().contains("ben"));
+            Await.until(() ->
+                    node.client().get("/v1/users/ann/friends/nearby").body().contains("ben"));
             assertEquals(
                     1,
-                    node.client().get("/v1/users/ann/friends/nearby").json().get("friends").size());
+                    node.client()
+                            .get("/v1/users/ann/friends/nearby")
+                            .json()
+                            .get("friends")
+                            .size());
             assertEquals(
-                    0, node.client().get("/v1/users/cy/locations").json().get("features").size());
+                    0,
+                    node.client()
+                            .get("/v1/users/cy/locations")
+                            .json()
+                            .get("features")
+                            .size());
         }
     }
 
@@ -208,8 +210,9 @@ class FriendsIT {
         BackupProcess.copy(data, place.resolve("copy")).done();
         BackupProcess.verify(place.resolve("copy")).done();
         // then
-        try (RunningServer restored =
-                Launch.on(place.resolve("copy")).with("groups.live.partitions=3").startReady()) {
+        try (RunningServer restored = Launch.on(place.resolve("copy"))
+                .with("groups.live.partitions=3")
+                .startReady()) {
             Got kept = restored.client().get("/v1/users/joe/locations").expect(200);
             kept.has("/features/0/geometry/coordinates/1", "1.5");
         }
@@ -234,11 +237,9 @@ class FriendsIT {
 
     @Test
     void whatIsWrongIsNamed() throws Exception {
-        http.put("/v1/users/ann/friends/ann", "{}")
-                .problem(400, "same-user", "not-executed", "never");
+        http.put("/v1/users/ann/friends/ann", "{}").problem(400, "same-user", "not-executed", "never");
         http.get("/v1/users/nobody").problem(404, "user-not-found", "not-executed", "later");
-        http.get("/v1/users/nobody/friends/nearby")
-                .problem(404, "location-unknown", "not-executed", "later");
+        http.get("/v1/users/nobody/friends/nearby").problem(404, "location-unknown", "not-executed", "later");
         http.post("/v1/locations", "{\"locations\":[{\"user\":\"u\",\"latitude\":91}]}")
                 .problem(400, "invalid-field", "not-executed", "never");
         LivePhone phone = LivePhone.of(http, "hugo");

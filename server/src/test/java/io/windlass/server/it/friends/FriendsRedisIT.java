@@ -19,10 +19,10 @@ class FriendsRedisIT {
     private static final String FRIENDS = "/v1/users/ann/friends/ben";
 
     /** Asks how often Redis had no room; without spaces, which would part its words. */
-    private static final String REFUSALS =
-            "EVAL return(redis.call('INFO','errorstats'):match('OOM:count=(%d+)')) 0";
+    private static final String REFUSALS = "EVAL return(redis.call('INFO','errorstats'):match('OOM:count=(%d+)')) 0";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void redisHasWhereUsersAreAndTellsOfThem() throws Exception {
@@ -42,7 +42,8 @@ class FriendsRedisIT {
                 // and who publishes there is heard
                 publish(redis, "not a place");
                 publish(redis, "{\"latitude\":37.51,\"longitude\":127}");
-                assertEquals(1_112.3, ann.expect("moved", "ben").get("distance_m").asDouble(), 0.1);
+                assertEquals(
+                        1_112.3, ann.expect("moved", "ben").get("distance_m").asDouble(), 0.1);
             }
             // when Redis is away
             server.destroyForcibly().waitFor();

@@ -37,20 +37,15 @@ public final class LivePhone implements WebSocket.Listener {
         if (!node.key().isEmpty()) {
             socket.header("Authorization", "Bearer " + node.key());
         }
-        phone.socket =
-                socket.buildAsync(URI.create(address.toString().replaceFirst("http", "ws")), phone)
-                        .join();
+        phone.socket = socket.buildAsync(URI.create(address.toString().replaceFirst("http", "ws")), phone)
+                .join();
         return phone;
     }
 
     /** Reports a location. */
     public void moveTo(double latitude, double longitude) {
-        send(
-                String.format(
-                        Locale.ROOT,
-                        "{\"op\":\"location\",\"latitude\":%.7f,\"longitude\":%.7f}",
-                        latitude,
-                        longitude));
+        send(String.format(
+                Locale.ROOT, "{\"op\":\"location\",\"latitude\":%.7f,\"longitude\":%.7f}", latitude, longitude));
     }
 
     void send(String message) {
@@ -68,7 +63,8 @@ public final class LivePhone implements WebSocket.Listener {
     JsonNode expect(String op, String user) throws InterruptedException {
         JsonNode message = next();
         assertEquals(
-                op + " " + user, message.path("op").asText() + " " + message.path("user").asText());
+                op + " " + user,
+                message.path("op").asText() + " " + message.path("user").asText());
         return message;
     }
 

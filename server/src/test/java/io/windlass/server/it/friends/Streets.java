@@ -77,9 +77,7 @@ final class Streets {
                 if (random.nextBoolean()) {
                     boolean isOpen = random.nextInt(6) > 0;
                     String precision = isOpen ? "exact" : "off";
-                    node.put(
-                                    "/v1/users/" + one + "/friends/" + other,
-                                    "{\"precision\":\"" + precision + "\"}")
+                    node.put("/v1/users/" + one + "/friends/" + other, "{\"precision\":\"" + precision + "\"}")
                             .expect(201);
                     friends.get(one).put(other, isOpen);
                     friends.get(other).put(one, true);
@@ -120,8 +118,7 @@ final class Streets {
         walker.row = (walker.row + (isAcross ? 0 : step)) % BLOCKS;
         String latitude = String.format(Locale.ROOT, "%.3f", 37.4 + walker.row * BLOCK_DEGREES);
         String longitude = String.format(Locale.ROOT, "%.3f", 127 + walker.column * BLOCK_DEGREES);
-        walker.places.addFirst(
-                new Place(Double.parseDouble(latitude), Double.parseDouble(longitude)));
+        walker.places.addFirst(new Place(Double.parseDouble(latitude), Double.parseDouble(longitude)));
         walker.phone.moveTo(walker.place().latitude, walker.place().longitude);
     }
 
@@ -155,14 +152,13 @@ final class Streets {
         String user = friend.get("user").asText();
         assertTrue(friends.get(name).containsKey(user), friend + " was told to " + name);
         assertTrue(friends.get(user).get(name), friend + " was told to " + name);
-        Place place =
-                new Place(friend.get("latitude").asDouble(), friend.get("longitude").asDouble());
+        Place place = new Place(
+                friend.get("latitude").asDouble(), friend.get("longitude").asDouble());
         assertTrue(walkers.get(user).places.contains(place), friend + " was never there");
         double metres = friend.get("distance_m").asDouble();
         assertTrue(metres <= RADIUS_METRES, friend + " is too far for " + name);
         assertTrue(
-                walker.places.stream()
-                        .anyMatch(own -> Math.abs(own.metresTo(place) - metres) < ROUNDING_METRES),
+                walker.places.stream().anyMatch(own -> Math.abs(own.metresTo(place) - metres) < ROUNDING_METRES),
                 friend + " has a wrong distance from " + walker.places);
         walker.seen.put(user, place);
     }

@@ -18,7 +18,8 @@ class WalkingFriendsIT {
     private static final int ROUNDS = 20;
     private static final long SEED = 24;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void everyPhoneShowsTheFriendsWhoAreNearAndNobodyElse() throws Exception {

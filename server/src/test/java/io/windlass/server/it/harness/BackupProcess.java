@@ -39,15 +39,15 @@ public record BackupProcess(int exit, String output, String errors) {
         return run("backup", before, arguments);
     }
 
-    private static BackupProcess run(String verb, List<String> before, String... arguments)
-            throws Exception {
+    private static BackupProcess run(String verb, List<String> before, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(before);
         command.addAll(ShortLived.jdk("java", List.of("@" + Project.jvmOptions())));
         command.addAll(Program.options());
         command.add("-Dlogback.configurationFile=conf/logging.xml");
         command.addAll(List.of("io.windlass.server.Verbs", verb));
         command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command).directory(Project.root().toFile()).start();
+        Process process =
+                new ProcessBuilder(command).directory(Project.root().toFile()).start();
         // Both are a few lines, so neither pipe fills up.
         String output = text(process.getInputStream().readAllBytes());
         String errors = text(process.getErrorStream().readAllBytes());

@@ -18,8 +18,7 @@ public final class Bodies {
 
     /** Opens an account whose id has a colon. */
     public static String affineAccount(String kind, String currency) {
-        return String.format(
-                "{\"currency\":\"%s\",\"kind\":\"%s\",\"affinity\":true}", currency, kind);
+        return String.format("{\"currency\":\"%s\",\"kind\":\"%s\",\"affinity\":true}", currency, kind);
     }
 
     /** Moves dollars. */
@@ -28,8 +27,7 @@ public final class Bodies {
     }
 
     /** Moves money. */
-    public static String transfer(
-            String from, String to, String amount, String currency, String id) {
+    public static String transfer(String from, String to, String amount, String currency, String id) {
         return String.format(
                 "{\"from_account\":\"%s\",\"to_account\":\"%s\",\"amount\":\"%s\","
                         + "\"currency\":\"%s\",\"transaction_id\":\"%s\"}",

@@ -24,18 +24,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A headless Chromium with one page, driven by its DevTools protocol. */
 public final class Browser implements AutoCloseable, WebSocket.Listener {
-    private static final List<String> FLAGS =
-            List.of(
-                    "--headless",
-                    "--no-sandbox",
-                    "--disable-gpu",
-                    "--disable-quic",
-                    "--no-first-run",
-                    "--disable-background-networking",
-                    "--disable-component-update",
-                    "--disable-sync",
-                    "--remote-debugging-port=0",
-                    "--window-size=1280,1000");
+    private static final List<String> FLAGS = List.of(
+            "--headless",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-quic",
+            "--no-first-run",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--remote-debugging-port=0",
+            "--window-size=1280,1000");
     private static final String LISTENING = "DevTools listening on ";
     private static final int PATIENCE_SECONDS = 60;
 
@@ -60,8 +59,7 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
         process = start(builder);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         BufferedReader errors =
-                new BufferedReader(
-                        new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
+                new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
         String line = errors.readLine();
         while (line != null && !line.startsWith(LISTENING)) {
             line = errors.readLine();
@@ -93,11 +91,10 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
 
     /** Waits until a JavaScript expression is true in the page. */
     public void await(String expression) {
-        evaluate(
-                "new Promise(done => { const ask = () => { let is = false; try { is = ("
-                        + expression
-                        + "); } catch (notYet) { is = false; }"
-                        + " if (is) done(true); else setTimeout(ask, 50); }; ask(); })");
+        evaluate("new Promise(done => { const ask = () => { let is = false; try { is = ("
+                + expression
+                + "); } catch (notYet) { is = false; }"
+                + " if (is) done(true); else setTimeout(ask, 50); }; ask(); })");
     }
 
     /** Waits until a click has loaded a page in which {@code until} is true. */
@@ -117,13 +114,12 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
 
     /** The value of a JavaScript expression, awaited if it is a promise. */
     public Object evaluate(String expression) {
-        JsonObject result =
-                call(
-                        "Runtime.evaluate",
-                        new JsonObject()
-                                .put("expression", expression)
-                                .put("awaitPromise", true)
-                                .put("returnByValue", true));
+        JsonObject result = call(
+                "Runtime.evaluate",
+                new JsonObject()
+                        .put("expression", expression)
+                        .put("awaitPromise", true)
+                        .put("returnByValue", true));
         if (result.containsKey("exceptionDetails")) {
             throw new AssertionError(result.encodePrettily());
         }
@@ -133,9 +129,7 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
     /** Emulates a media feature, such as {@code prefers-color-scheme}. */
     public void prefer(String feature, String value) {
         JsonObject preference = new JsonObject().put("name", feature).put("value", value);
-        call(
-                "Emulation.setEmulatedMedia",
-                new JsonObject().put("features", new JsonArray().add(preference)));
+        call("Emulation.setEmulatedMedia", new JsonObject().put("features", new JsonArray().add(preference)));
     }
 
     /** Runs a script in every page that is opened from now on, before the page's own. */
@@ -148,8 +142,7 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
     public void resize(int width) {
         call(
                 "Emulation.setDeviceMetricsOverride",
-                JsonObject.of(
-                        "width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+                JsonObject.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** Saves a screenshot. */
@@ -198,12 +191,9 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
     private URI pageOf(String line) {
         URI browser = URI.create(line.substring(LISTENING.length()).strip());
         URI list = URI.create("http://127.0.0.1:" + browser.getPort() + "/json/list");
-        String pages =
-                http.sendAsync(
-                                HttpRequest.newBuilder(list).build(),
-                                HttpResponse.BodyHandlers.ofString())
-                        .join()
-                        .body();
+        String pages = http.sendAsync(HttpRequest.newBuilder(list).build(), HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
         return new JsonArray(pages)
                 .stream()
                         .map(JsonObject.class::cast)

@@ -27,8 +27,7 @@ public record Client(URI base, HttpClient http, String key) {
     }
 
     /** Sends a request with the given HTTP client and reads the whole answer. */
-    public static Got send(HttpClient http, HttpRequest request)
-            throws IOException, InterruptedException {
+    public static Got send(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
         try {
             return Got.of(http.send(request, BodyHandlers.ofInputStream()));
         } catch (UncheckedIOException e) {
@@ -63,18 +62,18 @@ public record Client(URI base, HttpClient http, String key) {
 
     /** Sends any method with a body of any type. */
     public Got send(String method, String path, String type, String body) {
-        return mustSend(
-                request(path)
-                        .header("Content-Type", type)
-                        .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .build());
+        return mustSend(request(path)
+                .header("Content-Type", type)
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build());
     }
 
     /** Sends any method with a JSON body and a header. */
     public Got send(String method, String path, String body, String header, String value) {
         HttpRequest plain = json(path, method, body);
-        return mustSend(
-                HttpRequest.newBuilder(plain, (name, old) -> true).header(header, value).build());
+        return mustSend(HttpRequest.newBuilder(plain, (name, old) -> true)
+                .header(header, value)
+                .build());
     }
 
     /** Sends POST; the server may die before it answers. */

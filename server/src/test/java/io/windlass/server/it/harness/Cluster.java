@@ -86,9 +86,15 @@ public final class Cluster implements AutoCloseable {
 
     /** Waits until a node reports itself as the leader of partition 1; returns its number. */
     public int leader() throws IOException {
-        String status = Await.until(() -> run("status"), text -> LEADS.matcher(text).find());
+        String status =
+                Await.until(() -> run("status"), text -> LEADS.matcher(text).find());
         return Character.digit(
-                status.lines().filter(LEADS.asPredicate()).findFirst().orElseThrow().charAt(0), 10);
+                status.lines()
+                        .filter(LEADS.asPredicate())
+                        .findFirst()
+                        .orElseThrow()
+                        .charAt(0),
+                10);
     }
 
     /** Waits until {@code node} knows a leader of a partition; during a handover it knows none. */

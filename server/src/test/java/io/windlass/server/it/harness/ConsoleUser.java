@@ -28,8 +28,7 @@ public final class ConsoleUser implements AutoCloseable {
         this.node = node;
         this.browser = new Browser(profile);
         browser.preload(Files.readString(axe));
-        browser.preload(
-                "{" + Files.readString(server.resolve("src/test/resources/browser/user.js")) + "}");
+        browser.preload("{" + Files.readString(server.resolve("src/test/resources/browser/user.js")) + "}");
     }
 
     public Browser browser() {

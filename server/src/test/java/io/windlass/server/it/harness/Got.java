@@ -20,12 +20,10 @@ public record Got(int status, HttpHeaders headers, String body) {
     /** Reads the response, except the body of an event stream, which never ends. */
     static Got of(HttpResponse<InputStream> response) {
         HttpHeaders headers = response.headers();
-        boolean isEndless =
-                headers.firstValue("Content-Type").equals(Optional.of("text/event-stream"));
+        boolean isEndless = headers.firstValue("Content-Type").equals(Optional.of("text/event-stream"));
         try (InputStream body = response.body()) {
             byte[] bytes = isEndless ? new byte[0] : body.readAllBytes();
-            return new Got(
-                    response.statusCode(), headers, new String(bytes, StandardCharsets.UTF_8));
+            return new Got(response.statusCode(), headers, new String(bytes, StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -30,8 +30,7 @@ public final class Kafka implements AutoCloseable {
         this.directory = Files.createDirectories(directory);
         this.port = port;
         Files.writeString(
-                directory.resolve("server.properties"),
-                """
+                directory.resolve("server.properties"), """
                 process.roles=broker,controller
                 node.id=1
                 controller.quorum.voters=1@127.0.0.1:%2$d
@@ -44,8 +43,7 @@ public final class Kafka implements AutoCloseable {
                 transaction.state.log.num.partitions=1
                 transaction.state.log.replication.factor=1
                 transaction.state.log.min.isr=1
-                """
-                        .formatted(port, controllerPort, directory.resolve("data")));
+                """.formatted(port, controllerPort, directory.resolve("data")));
         String cluster = "AAAAAAAAAAAAAAAAAAAAAA";
         run("kafka.tools.StorageTool", "format", "-t", cluster, "-c", "server.properties")
                 .waitFor();
@@ -62,11 +60,8 @@ public final class Kafka implements AutoCloseable {
 
     /** Writes one record and waits for the broker. */
     public void write(String topic, String value) throws Exception {
-        try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(
-                        Map.of("bootstrap.servers", servers()),
-                        new StringSerializer(),
-                        new StringSerializer())) {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers()), new StringSerializer(), new StringSerializer())) {
             producer.send(new ProducerRecord<>(topic, value)).get();
         }
     }
@@ -78,12 +73,11 @@ public final class Kafka implements AutoCloseable {
     /** Reads a topic once it has {@code atLeast} records; fails on timeout. */
     public List<ConsumerRecord<String, String>> read(String topic, int atLeast) {
         List<ConsumerRecord<String, String>> all = new ArrayList<>();
-        Map<String, Object> settings =
-                Map.of(
-                        ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
-                        servers(),
-                        ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
-                        "earliest");
+        Map<String, Object> settings = Map.of(
+                ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG,
+                servers(),
+                ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
+                "earliest");
         try (KafkaConsumer<String, String> consumer =
                 new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> partitions = List.of(new TopicPartition(topic, 0));
@@ -105,15 +99,13 @@ public final class Kafka implements AutoCloseable {
     }
 
     private Process run(String main, String... arguments) throws IOException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx256m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                main));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main));
         command.addAll(List.of(arguments));
         File log = directory.resolve("log").toFile();
         return new ProcessBuilder(command)

@@ -17,20 +17,11 @@ import java.util.Optional;
  * @param checkout another version of the project, whose {@code scripts/run} starts the server
  */
 public record Launch(
-        Path data,
-        List<String> settings,
-        List<String> before,
-        List<String> around,
-        Optional<Path> checkout) {
+        Path data, List<String> settings, List<String> before, List<String> around, Optional<Path> checkout) {
 
     /** A server on any free port. */
     public static Launch on(Path data) {
-        return new Launch(
-                data,
-                List.of("http.port=0", "binary.port=0"),
-                List.of(),
-                List.of(),
-                Optional.empty());
+        return new Launch(data, List.of("http.port=0", "binary.port=0"), List.of(), List.of(), Optional.empty());
     }
 
     /** A copy with one more setting, which overrides earlier ones. */
@@ -58,16 +49,15 @@ public record Launch(
     /** Starts it and returns at once. */
     public RunningServer start() throws IOException {
         List<String> command = new ArrayList<>(before);
-        command.addAll(
-                checkout.map(root -> List.of(root + "/scripts/run")).orElseGet(Launch::thisBuild));
+        command.addAll(checkout.map(root -> List.of(root + "/scripts/run")).orElseGet(Launch::thisBuild));
         command.addAll(List.of("--set", "data.dir=" + data));
         settings.forEach(setting -> command.addAll(List.of("--set", setting)));
-        ProcessBuilder builder = new ProcessBuilder(command).directory(Project.root().toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(Project.root().toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("WINDLASS_"));
         for (String variable : around) {
             int equals = variable.indexOf('=');
-            builder.environment()
-                    .put(variable.substring(0, equals), variable.substring(equals + 1));
+            builder.environment().put(variable.substring(0, equals), variable.substring(equals + 1));
         }
         if (ShortLived.IS_ON) {
             ShortLived.useSmallSegments(builder.environment());

@@ -18,7 +18,8 @@ public final class ManualPages {
     /** All of them. */
     public static List<Path> all() throws IOException {
         try (Stream<Path> files = Files.list(MANUAL)) {
-            Stream<Path> pages = files.filter(file -> file.toString().endsWith(".md")).sorted();
+            Stream<Path> pages =
+                    files.filter(file -> file.toString().endsWith(".md")).sorted();
             return Stream.concat(Stream.of(README), pages).toList();
         }
     }
@@ -32,16 +33,13 @@ public final class ManualPages {
      * Asserts that {@code generated} is all that follows {@code mark} on a page. With {@code
      * -Dwindlass.update=true} it writes the page first.
      */
-    public static void assertGenerated(String name, String mark, String generated)
-            throws IOException {
+    public static void assertGenerated(String name, String mark, String generated) throws IOException {
         String page = read(name);
         assertTrue(page.contains(mark), () -> name + ".md has lost the line " + mark);
         String wanted = page.substring(0, page.indexOf(mark)) + mark + generated;
         if (Boolean.getBoolean("windlass.update")) {
             Files.writeString(MANUAL.resolve(name + ".md"), wanted);
         }
-        assertTrue(
-                wanted.equals(read(name)),
-                name + ".md is stale: run this test with -Dwindlass.update=true");
+        assertTrue(wanted.equals(read(name)), name + ".md is stale: run this test with -Dwindlass.update=true");
     }
 }

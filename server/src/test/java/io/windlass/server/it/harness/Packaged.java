@@ -17,9 +17,7 @@ public record Packaged(Path node, Path maven) {
     /** Packages the program of this build. */
     public static Packaged in(Path directory) throws Exception {
         String script = Project.root().resolve("scripts/package").toString();
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        script, "--only", "tar,client", "--no-sbom", directory.toString());
+        ProcessBuilder builder = new ProcessBuilder(script, "--only", "tar,client", "--no-sbom", directory.toString());
         builder.environment().put("BUILT_TARGET", Program.target());
         List<String> printed = run(builder).lines().toList();
         return new Packaged(Path.of(printed.get(0)), Path.of(printed.get(1)));

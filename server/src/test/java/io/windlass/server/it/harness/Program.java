@@ -26,28 +26,23 @@ public final class Program {
     }
 
     private static String findTarget() {
-        URI classes =
-                URI.create(
-                        Program.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                                .toString());
+        URI classes = URI.create(Program.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString());
         return Path.of(classes).getParent().getFileName().toString();
     }
 
     /** Gets the options from the scripts, so that tests run exactly what the scripts run. */
     private static List<String> findOptions() {
-        String script =
-                "set -euo pipefail; source scripts/common.sh; archive_classes \"$0\" \"$1\";"
-                        + " program_options \"$0\" \"$1\"";
+        String script = "set -euo pipefail; source scripts/common.sh; archive_classes \"$0\" \"$1\";"
+                + " program_options \"$0\" \"$1\"";
         try {
-            Process process =
-                    new ProcessBuilder(
-                                    "bash", "-c", script, System.getProperty("java.home"), TARGET)
-                            .directory(Project.root().toFile())
-                            .redirectError(ProcessBuilder.Redirect.INHERIT)
-                            .start();
+            Process process = new ProcessBuilder("bash", "-c", script, System.getProperty("java.home"), TARGET)
+                    .directory(Project.root().toFile())
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
             List<String> options = process.inputReader().lines().toList();
             assertEquals(0, process.onExit().join().exitValue(), "server is not packaged");
             return options;

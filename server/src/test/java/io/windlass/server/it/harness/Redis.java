@@ -24,8 +24,7 @@ public final class Redis implements AutoCloseable {
     private final InputStream in;
 
     public Redis(int port) throws IOException {
-        socket.connect(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PATIENCE_MILLIS);
         socket.setSoTimeout(PATIENCE_MILLIS);
         socket.setTcpNoDelay(true);
         this.in = new BufferedInputStream(socket.getInputStream(), 1 << 16);
@@ -34,17 +33,10 @@ public final class Redis implements AutoCloseable {
     /** Starts a real Redis with its files in {@code directory}. */
     public static Process server(Path directory, int port) throws IOException {
         String home = Files.createDirectories(directory).toString();
-        Process server =
-                new ProcessBuilder(
-                                "redis-server",
-                                "--port",
-                                Integer.toString(port),
-                                "--dir",
-                                home,
-                                "--save",
-                                "")
-                        .redirectErrorStream(true)
-                        .start();
+        Process server = new ProcessBuilder(
+                        "redis-server", "--port", Integer.toString(port), "--dir", home, "--save", "")
+                .redirectErrorStream(true)
+                .start();
         BufferedReader log = server.inputReader();
         String line = log.readLine();
         while (line != null && !line.contains("Ready to accept connections")) {
@@ -56,7 +48,8 @@ public final class Redis implements AutoCloseable {
 
     /** Pipelines commands and returns their raw replies. */
     public List<String> send(List<String> commands) throws IOException {
-        return sendWords(commands.stream().map(one -> List.of(one.split(" ", -1))).toList());
+        return sendWords(
+                commands.stream().map(one -> List.of(one.split(" ", -1))).toList());
     }
 
     /** Pipelines commands whose arguments may contain spaces. */

@@ -82,8 +82,7 @@ public final class RunningServer implements AutoCloseable {
     public int awaitExit() {
         try {
             assertTrue(
-                    process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS),
-                    () -> "the server does not end:\n" + stderr());
+                    process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), () -> "the server does not end:\n" + stderr());
             errorReader.join();
             return process.exitValue();
         } catch (InterruptedException e) {
@@ -103,8 +102,7 @@ public final class RunningServer implements AutoCloseable {
 
     /** Waits until standard error has a line with this text, or the process has ended. */
     public void awaitError(String text) {
-        Await.until(
-                () -> !process.isAlive() || errors.stream().anyMatch(line -> line.contains(text)));
+        Await.until(() -> !process.isAlive() || errors.stream().anyMatch(line -> line.contains(text)));
     }
 
     @Override
@@ -130,8 +128,7 @@ public final class RunningServer implements AutoCloseable {
     }
 
     private void readAll(InputStream stream, LineTaker taker) {
-        try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
+        try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
             lines.lines().forEach(taker::take);
         } catch (IOException | UncheckedIOException e) {
             taker.take("the stream broke: " + e);

@@ -21,20 +21,17 @@ public final class Tracer implements AutoCloseable {
 
     /** Skips the test, with the reason, where processes cannot be traced. */
     public static void assumeHere(Path scratch) throws IOException, InterruptedException {
-        assumeTrue(
-                isAllowed(scratch),
-                "strace may not trace here or is missing, so no disk can be made to fail");
+        assumeTrue(isAllowed(scratch), "strace may not trace here or is missing, so no disk can be made to fail");
     }
 
     /** Whether processes can be traced here. */
     public static boolean isAllowed(Path scratch) throws InterruptedException {
         Path output = scratch.resolve("strace.probe");
         try {
-            Process probe =
-                    new ProcessBuilder("strace", "-f", "-e", "trace=fdatasync", "true")
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile())
-                            .start();
+            Process probe = new ProcessBuilder("strace", "-f", "-e", "trace=fdatasync", "true")
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
             return probe.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) && probe.exitValue() == 0;
         } catch (IOException missing) {
             return false;
@@ -51,27 +48,24 @@ public final class Tracer implements AutoCloseable {
      *
      * @param what the fault in strace's syntax, for example {@code error=EIO}
      */
-    public static Tracer injecting(String calls, String what, long pid, Path scratch)
-            throws IOException {
+    public static Tracer injecting(String calls, String what, long pid, Path scratch) throws IOException {
         Path output = scratch.resolve("strace.output");
-        Process process =
-                new ProcessBuilder(
-                                "strace",
-                                "-f",
-                                "-p",
-                                Long.toString(pid),
-                                "-e",
-                                "trace=" + calls,
-                                "-e",
-                                "inject=" + calls + ":" + what)
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
-        Await.until(
-                () -> {
-                    assertTrue(process.isAlive(), () -> "strace ended, see " + output);
-                    return Files.readString(output).contains(" attached");
-                });
+        Process process = new ProcessBuilder(
+                        "strace",
+                        "-f",
+                        "-p",
+                        Long.toString(pid),
+                        "-e",
+                        "trace=" + calls,
+                        "-e",
+                        "inject=" + calls + ":" + what)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        Await.until(() -> {
+            assertTrue(process.isAlive(), () -> "strace ended, see " + output);
+            return Files.readString(output).contains(" attached");
+        });
         return new Tracer(process);
     }
 

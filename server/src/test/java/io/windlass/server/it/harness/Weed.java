@@ -42,25 +42,23 @@ public final class Weed implements AutoCloseable {
                         + "\",\"secretKey\":\""
                         + SECRET
                         + "\"}]}]}");
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                "weed",
-                                "server",
-                                "-dir=.",
-                                "-ip=127.0.0.1",
-                                "-ip.bind=127.0.0.1",
-                                "-master.telemetry=false",
-                                "-master.peers=none",
-                                "-master.volumeSizeLimitMB=1024",
-                                "-volume.max=32",
-                                "-volume.minFreeSpace=0",
-                                "-s3",
-                                "-s3.config=s3.json",
-                                "-s3.port=" + port,
-                                "-s3.port.iceberg=0",
-                                "-s3.localSocket=s3.sock",
-                                "-filer.localSocket=filer.sock"));
+        List<String> command = new ArrayList<>(List.of(
+                "weed",
+                "server",
+                "-dir=.",
+                "-ip=127.0.0.1",
+                "-ip.bind=127.0.0.1",
+                "-master.telemetry=false",
+                "-master.peers=none",
+                "-master.volumeSizeLimitMB=1024",
+                "-volume.max=32",
+                "-volume.minFreeSpace=0",
+                "-s3",
+                "-s3.config=s3.json",
+                "-s3.port=" + port,
+                "-s3.port.iceberg=0",
+                "-s3.localSocket=s3.sock",
+                "-filer.localSocket=filer.sock"));
         int filer = FreePort.next();
         command.add("-filer.port=" + filer);
         Stream.of(
@@ -72,12 +70,11 @@ public final class Weed implements AutoCloseable {
                         "s3.port.grpc")
                 .forEach(option -> command.add("-" + option + "=" + FreePort.next()));
         Path log = directory.resolve("weed.log");
-        process =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
+        process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             Await.until(() -> !process.isAlive() || stores(filer));
             assertTrue(process.isAlive(), Files.readString(log));
@@ -94,13 +91,7 @@ public final class Weed implements AutoCloseable {
 
     /** The same as the variables of Amazon's tools. */
     public Map<String, String> variables() {
-        return Map.of(
-                "AWS_ENDPOINT_URL",
-                endpoint(),
-                "AWS_ACCESS_KEY_ID",
-                KEY,
-                "AWS_SECRET_ACCESS_KEY",
-                SECRET);
+        return Map.of("AWS_ENDPOINT_URL", endpoint(), "AWS_ACCESS_KEY_ID", KEY, "AWS_SECRET_ACCESS_KEY", SECRET);
     }
 
     /** The objects below a prefix of the bucket. */
@@ -127,8 +118,7 @@ public final class Weed implements AutoCloseable {
     private boolean stores(int filer) {
         try {
             new Socket(InetAddress.getLoopbackAddress(), port).close();
-            new Client(URI.create("http://127.0.0.1:" + filer))
-                    .send("PUT", "/buckets/ledger/first", "text/plain", "x");
+            new Client(URI.create("http://127.0.0.1:" + filer)).send("PUT", "/buckets/ledger/first", "text/plain", "x");
             store("probe").put("probe", new byte[] {1});
             return true;
         } catch (IOException | UncheckedIOException notYet) {

@@ -31,8 +31,7 @@ public final class Workplace implements AutoCloseable {
     private static final List<String> FOLDERS = List.of("conf", "scripts", "server");
     private static final int NODES = 3;
     private static final int FIRST_NODE = 8081;
-    private static final Pattern PROGRAM =
-            Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
+    private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
 
     private final Path project;
     private final Path data;
@@ -62,8 +61,7 @@ public final class Workplace implements AutoCloseable {
         Path lib = Project.root().resolve("server/" + Program.target() + "/lib");
         Files.createSymbolicLink(project.resolve("lib"), lib);
         this.bin = Files.createDirectory(directory.resolve("bin"));
-        Files.createSymbolicLink(
-                bin.resolve("windlass"), Project.root().resolve("scripts/windlass"));
+        Files.createSymbolicLink(bin.resolve("windlass"), Project.root().resolve("scripts/windlass"));
         for (String folder : FOLDERS) {
             Files.createSymbolicLink(project.resolve(folder), Project.root().resolve(folder));
         }
@@ -78,8 +76,7 @@ public final class Workplace implements AutoCloseable {
     public void savePrograms(String page) throws IOException {
         Matcher program = PROGRAM.matcher(page);
         while (program.find()) {
-            Files.writeString(
-                    project.resolve(program.group(2) + ".java"), withOwnPorts(program.group(1)));
+            Files.writeString(project.resolve(program.group(2) + ".java"), withOwnPorts(program.group(1)));
         }
     }
 
@@ -92,8 +89,7 @@ public final class Workplace implements AutoCloseable {
             node.orElseThrow().kill();
             return "";
         }
-        if ((command.startsWith(RUN) || command.startsWith("scripts/run"))
-                && !command.contains("--new-key")) {
+        if ((command.startsWith(RUN) || command.startsWith("scripts/run")) && !command.contains("--new-key")) {
             return start(command);
         }
         if (command.endsWith(" &")) {
@@ -140,10 +136,7 @@ public final class Workplace implements AutoCloseable {
     private void environment(Map<String, String> variables) {
         cluster.environment(variables);
         String java = Path.of(System.getProperty("java.home"), "bin").toString();
-        variables.merge(
-                "PATH",
-                java,
-                (path, own) -> String.join(File.pathSeparator, bin.toString(), own, path));
+        variables.merge("PATH", java, (path, own) -> String.join(File.pathSeparator, bin.toString(), own, path));
         variables.put("BUILT_TARGET", Program.target());
         variables.put("WINDLASS_DATA_DIR", data.toString());
         variables.put("WINDLASS_HTTP_PORT", ports.get(HTTP));

@@ -25,7 +25,8 @@ class HotelIT {
     private static final int CROWD = 60;
     private static final int ROOMS = 22;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void reservationsAndMoneyAgreeWhenTheNodeIsKilled() throws IOException {
@@ -39,13 +40,11 @@ class HotelIT {
                 String id = draft(http, "2030-03-0" + (1 + i % 3), "k-" + i).at("/reservation_id");
                 String guest = GUESTS.get(i % GUESTS.size());
                 ids.add(id);
-                payments.add(
-                        "{\"reservation_id\":\"" + id + "\",\"account_id\":\"" + guest + "\"}");
+                payments.add("{\"reservation_id\":\"" + id + "\",\"account_id\":\"" + guest + "\"}");
             }
-            List<CompletableFuture<Got>> answers =
-                    payments.stream()
-                            .map(body -> http.startPost("/v1/reservations", body))
-                            .toList();
+            List<CompletableFuture<Got>> answers = payments.stream()
+                    .map(body -> http.startPost("/v1/reservations", body))
+                    .toList();
             answers.get(0).join();
             // when the process is killed between paying and answering
             server.kill();
@@ -96,7 +95,8 @@ class HotelIT {
             for (int i = 0; i < CROWD; i++) {
                 answers.add(http.startPost("/v1/reservations/draft", stay("2030-04-01")));
             }
-            long sold = answers.stream().filter(one -> one.join().status() == 201).count();
+            long sold =
+                    answers.stream().filter(one -> one.join().status() == 201).count();
             assertEquals(ROOMS, sold);
             draft(http, "2030-04-01", "late").problem(422, "sold-out", "not-executed", "later");
         }
@@ -111,9 +111,7 @@ class HotelIT {
 
     private static void open(Client http) {
         http.put("/v1/hotels/h1", "{\"name\":\"Harbour\",\"currency\":\"USD\"}").expect(201);
-        http.put(
-                        "/v1/hotels/h1/room-types/double",
-                        "{\"name\":\"Double\",\"rooms\":20,\"guests\":2,\"rate\":\"100\"}")
+        http.put("/v1/hotels/h1/room-types/double", "{\"name\":\"Double\",\"rooms\":20,\"guests\":2,\"rate\":\"100\"}")
                 .expect(201);
         http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
         for (String guest : GUESTS) {

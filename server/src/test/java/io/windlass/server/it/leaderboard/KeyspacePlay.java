@@ -10,8 +10,7 @@ import java.util.stream.IntStream;
  */
 final class KeyspacePlay {
     /** Wrong types, wrong arguments and transactions. */
-    static final String CASES =
-            """
+    static final String CASES = """
             ZADD c:z 1 a 2 b
             HSET c:h a 1 b x a 2
             HSET c:z a 1
@@ -126,26 +125,20 @@ final class KeyspacePlay {
             case 6, 7, 8 -> "ZADD " + set + " " + random.nextInt(9) + name();
             case 9 -> "ZMSCORE " + set + " a b c d";
             case 10, 11 ->
-                    "EXPIREAT "
-                            + key
-                            + " "
-                            + (YEAR_2100 + 1_000L * random.nextInt(4))
-                            + any("", " NX", " XX", " GT", " LT", " XX LT");
+                "EXPIREAT "
+                        + key
+                        + " "
+                        + (YEAR_2100 + 1_000L * random.nextInt(4))
+                        + any("", " NX", " XX", " GT", " LT", " XX LT");
             case 12 -> any("PERSIST ", "PERSIST ", "DEL ") + key;
             case 13 -> any("PEXPIRE ", "PEXPIREAT ") + key + " -1";
-            case 14 ->
-                    any("RENAME ", "RENAMENX ")
-                            + any(hash + " k:h0", "k:h0 " + hash, "k:z0 k:z1", "k:z1 k:z0");
+            case 14 -> any("RENAME ", "RENAMENX ") + any(hash + " k:h0", "k:h0 " + hash, "k:z0 k:z1", "k:z1 k:z0");
             case 15 ->
-                    any("ZUNIONSTORE ", "ZINTERSTORE ")
-                            + set
-                            + " 2 k:z1 "
-                            + any("x", "y")
-                            + any(
-                                    "",
-                                    " WEIGHTS 2 -1",
-                                    " AGGREGATE MIN",
-                                    " AGGREGATE max WEIGHTS 1 3");
+                any("ZUNIONSTORE ", "ZINTERSTORE ")
+                        + set
+                        + " 2 k:z1 "
+                        + any("x", "y")
+                        + any("", " WEIGHTS 2 -1", " AGGREGATE MIN", " AGGREGATE max WEIGHTS 1 3");
             case 16 -> "EXISTS " + hash + " " + set;
             case 17 -> "TYPE " + key;
             default -> "TTL " + key;

@@ -26,25 +26,24 @@ class LeaderboardBackendIT {
      * Behind the path of a leaderboard, all that reads ranks. Equal scores stand in another order,
      * so neighbours are asked of who has a score of his own.
      */
-    private static final List<String> QUESTIONS =
-            List.of(
-                    "?limit=1000",
-                    "?limit=7&cursor=20",
-                    "?limit=5&cursor=100",
-                    "/users/u7",
-                    "/users/u8/around?n=3",
-                    "/users/u8/around?n=0",
-                    "/view?user=u8&top=5&around=2",
-                    "/view?user=nobody&top=0",
-                    "/view");
+    private static final List<String> QUESTIONS = List.of(
+            "?limit=1000",
+            "?limit=7&cursor=20",
+            "?limit=5&cursor=100",
+            "/users/u7",
+            "/users/u8/around?n=3",
+            "/users/u8/around?n=0",
+            "/view?user=u8&top=5&around=2",
+            "/view?user=nobody&top=0",
+            "/view");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void bothBackendsGiveTheSameRanks() throws Exception {
         int port = Launch.freePort();
-        Launch launch =
-                Launch.on(directory.resolve("node")).with("redis.server=redis://127.0.0.1:" + port);
+        Launch launch = Launch.on(directory.resolve("node")).with("redis.server=redis://127.0.0.1:" + port);
         try (RunningServer node = launch.startReady()) {
             Client client = node.client();
             // given the same scores on both, many of them equal

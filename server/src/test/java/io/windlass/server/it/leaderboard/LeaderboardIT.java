@@ -23,7 +23,8 @@ class LeaderboardIT {
     private static final String VIEW = BOARD + "/view?user=u7&top=10&around=4";
     private static final int PLAYERS = 50;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void ranksOutliveAKill() throws Exception {
@@ -37,10 +38,7 @@ class LeaderboardIT {
         try (RunningServer server = launch.startReady()) {
             assertEquals(before, server.client().get(VIEW).expect(200).body());
             // an event that was reported before the kill
-            server.client()
-                    .post(BOARD + "/scores", report(7))
-                    .expect(200)
-                    .has("/score", Integer.toString(score(7)));
+            server.client().post(BOARD + "/scores", report(7)).expect(200).has("/score", Integer.toString(score(7)));
         }
     }
 
@@ -55,12 +53,12 @@ class LeaderboardIT {
             // when what a player has reported does not count any more, whichever partition has him
             for (String board : List.of("one", "all")) {
                 String scores = "/v1/leaderboards/" + board + "/scores";
-                Got cheat = client.post(scores, "{\"user\":\"u7\",\"delta\":1000}").expect(200);
+                Got cheat =
+                        client.post(scores, "{\"user\":\"u7\",\"delta\":1000}").expect(200);
                 client.get("/v1/leaderboards/" + board + "/users/u7/history")
                         .has("/entries/0/position", cheat.at("/position"))
                         .has("/entries/1/score", Integer.toString(score(7)));
-                String body =
-                        "{\"from\":\"%s\",\"reason\":\"a bot\"}".formatted(cheat.at("/position"));
+                String body = "{\"from\":\"%s\",\"reason\":\"a bot\"}".formatted(cheat.at("/position"));
                 client.post("/v1/leaderboards/" + board + "/users/u7/revoke", body)
                         .expect(200)
                         .has("/score", Integer.toString(score(7)));
@@ -93,7 +91,8 @@ class LeaderboardIT {
             int leader = cluster.leader();
             cluster.run("kill", Integer.toString(leader));
             // then the others have all of it, and take more
-            List<Integer> left = cluster.nodes().stream().filter(node -> node != leader).toList();
+            List<Integer> left =
+                    cluster.nodes().stream().filter(node -> node != leader).toList();
             assertEquals(expected, view(cluster, left.get(0)));
             cluster.client(left.get(1)).post(BOARD + "/scores", report(7)).expect(200);
             assertEquals(expected, view(cluster, left.get(0)));
@@ -129,8 +128,7 @@ class LeaderboardIT {
     }
 
     private static String open(String board, String partition) {
-        return "{\"id\":\"%s\",\"tie\":\"shared\",\"partition\":\"%s\"}"
-                .formatted(board, partition);
+        return "{\"id\":\"%s\",\"tie\":\"shared\",\"partition\":\"%s\"}".formatted(board, partition);
     }
 
     /** Rank, score and the number of users who have both, for each rank. */
@@ -147,29 +145,26 @@ class LeaderboardIT {
                 .has("/total", Integer.toString(PLAYERS))
                 .json()
                 .at("/entries")
-                .forEach(
-                        one ->
-                                listed.add(
-                                        one.at("/rank").asText()
-                                                + " "
-                                                + one.at("/score").asText()));
+                .forEach(one -> listed.add(
+                        one.at("/rank").asText() + " " + one.at("/score").asText()));
         Map<String, Long> counted = counts(ranks);
         assertEquals(counted, counts(listed));
         return counted;
     }
 
     private static Map<String, Long> counts(List<String> ranks) {
-        return new TreeMap<>(
-                ranks.stream().collect(Collectors.groupingBy(same -> same, Collectors.counting())));
+        return new TreeMap<>(ranks.stream().collect(Collectors.groupingBy(same -> same, Collectors.counting())));
     }
 
     private static String view(Cluster cluster, int node) throws IOException {
-        return cluster.client(node).get(VIEW + "&consistency=strong").expect(200).body();
+        return cluster.client(node)
+                .get(VIEW + "&consistency=strong")
+                .expect(200)
+                .body();
     }
 
     private static String report(int player) {
-        return "{\"user\":\"u%d\",\"delta\":%d,\"event_id\":\"e1\"}"
-                .formatted(player, score(player));
+        return "{\"user\":\"u%d\",\"delta\":%d,\"event_id\":\"e1\"}".formatted(player, score(player));
     }
 
     /** Some players have the same. */

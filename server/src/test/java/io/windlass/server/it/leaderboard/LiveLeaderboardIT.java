@@ -30,7 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveLeaderboardIT {
     private static final int WATCHERS = 300;
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
@@ -53,17 +55,14 @@ class LiveLeaderboardIT {
         score("chess", "u1", 5);
         Messages messages = new Messages();
         WebSocket socket = watch("chess?user=u1", messages);
-        messages.expect(
-                "{\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u1\",\"score\":5,"
-                        + "\"subscore\":0}]}");
+        messages.expect("{\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u1\",\"score\":5," + "\"subscore\":0}]}");
         messages.expect("{\"op\":\"rank\",\"user\":\"u1\",\"rank\":1,\"score\":5}");
         // when
         score("chess", "u9", 7);
         // then
-        messages.expect(
-                "{\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u9\",\"score\":7,"
-                        + "\"subscore\":0},{\"rank\":2,\"user\":\"u1\",\"score\":5,"
-                        + "\"subscore\":0}]}");
+        messages.expect("{\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u9\",\"score\":7,"
+                + "\"subscore\":0},{\"rank\":2,\"user\":\"u1\",\"score\":5,"
+                + "\"subscore\":0}]}");
         messages.expect("{\"op\":\"rank\",\"user\":\"u1\",\"rank\":2,\"score\":5}");
         messages.expect("{\"op\":\"overtaken\",\"by\":\"u9\",\"rank\":2}");
         socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
@@ -72,24 +71,26 @@ class LiveLeaderboardIT {
     @Test
     void eventsComeToWhoeverOpensNoWebSocket() throws Exception {
         open("go");
-        HttpRequest request = HttpRequest.newBuilder(http.base().resolve(path("go"))).build();
-        HttpResponse<Stream<String>> response =
-                client.send(request, HttpResponse.BodyHandlers.ofLines());
-        assertEquals("text/event-stream", response.headers().firstValue("content-type").get());
+        HttpRequest request =
+                HttpRequest.newBuilder(http.base().resolve(path("go"))).build();
+        HttpResponse<Stream<String>> response = client.send(request, HttpResponse.BodyHandlers.ofLines());
+        assertEquals(
+                "text/event-stream",
+                response.headers().firstValue("content-type").get());
         Iterator<String> lines = response.body().iterator();
         assertEquals("data: {\"op\":\"top\",\"entries\":[]}", lines.next());
         assertEquals("", lines.next());
         score("go", "u1", 5);
         assertEquals(
-                "data: {\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u1\",\"score\":5,"
-                        + "\"subscore\":0}]}",
+                "data: {\"op\":\"top\",\"entries\":[{\"rank\":1,\"user\":\"u1\",\"score\":5," + "\"subscore\":0}]}",
                 lines.next());
     }
 
     /** The shortest season is a minute. */
     @Test
     void aSeasonEndsByItself() throws Exception {
-        http.post("/v1/leaderboards", "{\"id\":\"short\",\"reset\":\"* * * * *\"}").expect(201);
+        http.post("/v1/leaderboards", "{\"id\":\"short\",\"reset\":\"* * * * *\"}")
+                .expect(201);
         score("short", "u1", 5);
         Messages messages = new Messages();
         watch("short", messages);
@@ -105,8 +106,7 @@ class LiveLeaderboardIT {
     @Test
     void whatIsNotThereCannotBeWatched() {
         http.get(path("nothing")).problem(404, "leaderboard-not-found", "not-executed", "never");
-        http.get(path("nothing") + "?player=u1")
-                .problem(400, "unknown-field", "not-executed", "never");
+        http.get(path("nothing") + "?player=u1").problem(400, "unknown-field", "not-executed", "never");
     }
 
     @Test

@@ -19,16 +19,16 @@ import org.junit.jupiter.api.io.TempDir;
 class RedisMirrorIT {
     private static final String BOARD = "/v1/leaderboards/chess";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void theSortedSetsOfRedisFollow() throws Exception {
         int port = Launch.freePort();
         int ownPort = Launch.freePort();
-        Launch launch =
-                Launch.on(directory.resolve("node"))
-                        .with("redis.server=redis://127.0.0.1:" + port)
-                        .with("resp.port=" + ownPort);
+        Launch launch = Launch.on(directory.resolve("node"))
+                .with("redis.server=redis://127.0.0.1:" + port)
+                .with("resp.port=" + ownPort);
         try (RunningServer node = launch.startReady()) {
             Client client = node.client();
             client.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
@@ -54,10 +54,8 @@ class RedisMirrorIT {
         }
     }
 
-    private static void storeRenameAndExpire(Client client, Redis windlass, Redis redis)
-            throws IOException {
-        windlass.send(
-                List.of("ZADD few 2 u1 3 new", "ZUNIONSTORE next 2 few few", "HSET names a b"));
+    private static void storeRenameAndExpire(Client client, Redis windlass, Redis redis) throws IOException {
+        windlass.send(List.of("ZADD few 2 u1 3 new", "ZUNIONSTORE next 2 few few", "HSET names a b"));
         assertEquals("+OK", windlass.send("RENAME next chess"));
         client.get(BOARD).has("/total", "2");
         awaitSame(client, redis);
@@ -72,17 +70,16 @@ class RedisMirrorIT {
                 .json()
                 .at("/entries")
                 .forEach(one -> expected.add(one.at("/user").asText() + " " + one.at("/score")));
-        Await.untilAsserted(
-                () -> {
-                    List<String> seen = new ArrayList<>();
-                    for (String line : expected) {
-                        String user = line.substring(0, line.indexOf(' '));
-                        String score = redis.send("ZSCORE leaderboard:chess:1 " + user);
-                        seen.add(user + " " + score.substring(score.indexOf(' ') + 1));
-                    }
-                    assertEquals(expected, seen);
-                    assertEquals(":" + expected.size(), count(redis));
-                });
+        Await.untilAsserted(() -> {
+            List<String> seen = new ArrayList<>();
+            for (String line : expected) {
+                String user = line.substring(0, line.indexOf(' '));
+                String score = redis.send("ZSCORE leaderboard:chess:1 " + user);
+                seen.add(user + " " + score.substring(score.indexOf(' ') + 1));
+            }
+            assertEquals(expected, seen);
+            assertEquals(":" + expected.size(), count(redis));
+        });
     }
 
     private static String count(Redis redis) throws IOException {

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Redis refuses scores for different reasons, and has all of them afterwards. */
 class RedisTroubleIT {
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
+
     private static Process server;
     private static Redis redis;
     private static RunningServer node;
@@ -29,10 +31,9 @@ class RedisTroubleIT {
         server = Redis.server(directory.resolve("redis"), port);
         redis = new Redis(port);
         redis.send("CONFIG SET maxmemory-policy allkeys-lru");
-        node =
-                Launch.on(directory.resolve("node"))
-                        .with("redis.server=redis://127.0.0.1:" + port)
-                        .startReady();
+        node = Launch.on(directory.resolve("node"))
+                .with("redis.server=redis://127.0.0.1:" + port)
+                .startReady();
     }
 
     @AfterAll
@@ -45,10 +46,9 @@ class RedisTroubleIT {
     @Test
     void aBatchOfManyScoresArrivesWhole() throws IOException {
         open("many");
-        String scores =
-                IntStream.range(0, 5_000)
-                        .mapToObj(user -> "{\"user\":\"u%d\",\"score\":7}".formatted(user))
-                        .collect(Collectors.joining(","));
+        String scores = IntStream.range(0, 5_000)
+                .mapToObj(user -> "{\"user\":\"u%d\",\"score\":7}".formatted(user))
+                .collect(Collectors.joining(","));
         node.client()
                 .post("/v1/leaderboards/many/scores/batch", "{\"scores\":[" + scores + "]}")
                 .expect(200);

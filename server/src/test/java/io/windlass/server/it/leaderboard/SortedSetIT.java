@@ -26,8 +26,7 @@ class SortedSetIT {
     /** Commands to each of the two; {@code scripts/test --long} sends a million. */
     private static final int COMMANDS = Integer.getInteger("windlass.redis.commands", 20_000);
 
-    private static final String TRANSACTIONS =
-            """
+    private static final String TRANSACTIONS = """
             ZADD w 1 u1
             WATCH w x
             MULTI
@@ -75,7 +74,8 @@ class SortedSetIT {
             EXEC
             """;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void ranksAreThoseOfRedis() throws Exception {
@@ -115,9 +115,7 @@ class SortedSetIT {
         int redisPort = Launch.freePort();
         Process server = Redis.server(directory.resolve("redis"), redisPort);
         Launch launch =
-                Launch.on(directory.resolve("node"))
-                        .with("resp.port=" + port)
-                        .with("groups.live.partitions=3");
+                Launch.on(directory.resolve("node")).with("resp.port=" + port).with("groups.live.partitions=3");
         try (RunningServer node = launch.startReady();
                 Redis redis = new Redis(redisPort);
                 Redis otherRedis = new Redis(redisPort);
@@ -165,17 +163,15 @@ class SortedSetIT {
         int port = Launch.freePort();
         int clients = 4;
         int rounds = 50;
-        try (RunningServer node =
-                        Launch.on(directory.resolve("node"))
-                                .with("resp.port=" + port)
-                                .startReady();
+        try (RunningServer node = Launch.on(directory.resolve("node"))
+                        .with("resp.port=" + port)
+                        .startReady();
                 Redis reader = new Redis(port)) {
             reader.send("ZADD w 0 u1");
             // when clients read a score, and write it back with one more
-            List<CompletableFuture<Void>> all =
-                    IntStream.range(0, clients)
-                            .mapToObj(i -> CompletableFuture.runAsync(() -> count(port, rounds)))
-                            .toList();
+            List<CompletableFuture<Void>> all = IntStream.range(0, clients)
+                    .mapToObj(i -> CompletableFuture.runAsync(() -> count(port, rounds)))
+                    .toList();
             all.forEach(CompletableFuture::join);
             // then each that was told so has counted
             assertEquals("$3 " + clients * rounds, reader.send("ZSCORE w u1"));
@@ -188,8 +184,7 @@ class SortedSetIT {
             for (int done = 0; done < rounds; ) {
                 redis.send("WATCH w");
                 long score = Long.parseLong(redis.send("ZSCORE w u1").split(" ", -1)[1]);
-                List<String> replies =
-                        redis.send(List.of("MULTI", "ZADD w " + (score + 1) + " u1", "EXEC"));
+                List<String> replies = redis.send(List.of("MULTI", "ZADD w " + (score + 1) + " u1", "EXEC"));
                 done += replies.get(2).equals("*-1") ? 0 : 1;
             }
         } catch (IOException e) {
@@ -208,22 +203,18 @@ class SortedSetIT {
             assertEquals("2\n", shell.run(cli + "zadd chess 120 u1 90 u2").output());
             assertEquals(
                     "1) 1) \"u1\"\n   2) (double) 120\n",
-                    shell.run(cli + "-3 --no-raw zrange chess 0 0 rev withscores").output());
+                    shell.run(cli + "-3 --no-raw zrange chess 0 0 rev withscores")
+                            .output());
             assertEquals(
-                    "(error) ERR unknown command 'get': COMMAND LIST shows the supported"
-                            + " commands\n",
+                    "(error) ERR unknown command 'get': COMMAND LIST shows the supported" + " commands\n",
                     shell.run(cli + "--no-raw get x").output().strip() + "\n");
-            String benchmark =
-                    "redis-benchmark -p "
-                            + port
-                            + " -n 2000 -P 16 -q zincrby chess 1 u:__rand_int__";
+            String benchmark = "redis-benchmark -p " + port + " -n 2000 -P 16 -q zincrby chess 1 u:__rand_int__";
             assertEquals(0, shell.run(benchmark).code());
             node.client().get("/v1/leaderboards/chess/users/u1").has("/score", "120");
         }
     }
 
-    private static void compare(List<String> commands, Redis redis, Redis windlass)
-            throws IOException {
+    private static void compare(List<String> commands, Redis redis, Redis windlass) throws IOException {
         List<String> expected = redis.send(commands);
         List<String> actual = windlass.send(commands);
         for (int i = 0; i < commands.size(); i++) {

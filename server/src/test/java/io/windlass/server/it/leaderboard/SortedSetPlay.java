@@ -24,10 +24,7 @@ final class SortedSetPlay {
     /** Commands that add all members. */
     List<String> beginning() {
         return IntStream.range(0, MEMBERS)
-                .mapToObj(
-                        member ->
-                                (member % 2 == 0 ? "ZADD b " : "ZINCRBY b ")
-                                        + (score(member) + " " + name(member)))
+                .mapToObj(member -> (member % 2 == 0 ? "ZADD b " : "ZINCRBY b ") + (score(member) + " " + name(member)))
                 .toList();
     }
 
@@ -53,15 +50,9 @@ final class SortedSetPlay {
             case 6 -> "ZREM b " + name(random.nextInt(LEAVING)) + " " + name(MEMBERS + member);
             case 7 -> {
                 int other = random.nextInt(MEMBERS);
-                yield "ZADD b CH "
-                        + (score(member) + " " + name(member) + " ")
-                        + (score(other) + " " + name(other));
+                yield "ZADD b CH " + (score(member) + " " + name(member) + " ") + (score(other) + " " + name(other));
             }
-            default ->
-                    "ZINCRBY b "
-                            + difference()
-                            + " "
-                            + name(LEAVING + random.nextInt(MEMBERS - LEAVING));
+            default -> "ZINCRBY b " + difference() + " " + name(LEAVING + random.nextInt(MEMBERS - LEAVING));
         };
     }
 

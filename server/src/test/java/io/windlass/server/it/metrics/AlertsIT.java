@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertsIT {
     private static final int PATIENCE_SECONDS = 30;
 
-    private static final String RULES =
-            """
+    private static final String RULES = """
             {"name": "disks", "interval": "1s", "rules": [
               {"alert": "DiskFull", "expr": "vector(0.95) > 0.9", "labels": {"host": "db1"}}]}
             """;
@@ -35,10 +34,10 @@ class AlertsIT {
     private static final String LONG_TEXT = "€🔥".repeat(99_000);
 
     private static final String LONG_GROUP =
-            "{\"rules\":[{\"alert\":\"A\",\"expr\":\"none\",\"annotations\":{\"a\":\"%s\"}}]}"
-                    .formatted(LONG_TEXT);
+            "{\"rules\":[{\"alert\":\"A\",\"expr\":\"none\",\"annotations\":{\"a\":\"%s\"}}]}".formatted(LONG_TEXT);
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     private static String next(SmallMailServer mail) throws InterruptedException {
         String letter = mail.letters().poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -53,17 +52,16 @@ class AlertsIT {
                 kinds -> !kinds.contains("message"));
     }
 
-    private static void receiversKeepTheirSecretsAndCallUploadedTemplates(
-            Client http, SmallMailServer mail) throws InterruptedException {
-        String receiver =
-                """
+    private static void receiversKeepTheirSecretsAndCallUploadedTemplates(Client http, SmallMailServer mail)
+            throws InterruptedException {
+        String receiver = """
                 email_configs:
                   - {to: team@example.org, from: node@example.org, smarthost: "127.0.0.1:%d",
                      require_tls: false, auth_username: ann, auth_password: hunter2,
                      headers: {Subject: '{{ template "team" . }}'}}
-                """
-                        .formatted(mail.port());
-        String warned = http.put("/v1/receivers/team", receiver).expect(200).json().toString();
+                """.formatted(mail.port());
+        String warned =
+                http.put("/v1/receivers/team", receiver).expect(200).json().toString();
         assertTrue(warned.contains("the template team is not defined"), warned);
         String file = "/v1/alert-templates/team.tmpl";
         http.put(file, "{{ define \"team\" }}").expect(400);
@@ -81,8 +79,7 @@ class AlertsIT {
     @Test
     void aKilledNodeNeitherForgetsNorRepeatsAMail() throws Exception {
         try (SmallMailServer mail = new SmallMailServer()) {
-            Launch launch =
-                    Launch.on(data).with("smtp.host=127.0.0.1").with("smtp.port=" + mail.port());
+            Launch launch = Launch.on(data).with("smtp.host=127.0.0.1").with("smtp.port=" + mail.port());
             try (RunningServer server = launch.startReady()) {
                 Client http = server.client();
                 http.put("/v1/receivers/ops", "{\"email\":{\"to\":[\"ops@example.org\"]}}")
@@ -113,16 +110,13 @@ class AlertsIT {
     @Test
     void webhooksAreToldOfAnAlert() throws Exception {
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
-        HttpServer hooks =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        hooks.createContext(
-                "/",
-                exchange -> {
-                    byte[] body = exchange.getRequestBody().readAllBytes();
-                    exchange.sendResponseHeaders(204, -1);
-                    exchange.close();
-                    heard.add(new String(body, StandardCharsets.UTF_8));
-                });
+        HttpServer hooks = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        hooks.createContext("/", exchange -> {
+            byte[] body = exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+            heard.add(new String(body, StandardCharsets.UTF_8));
+        });
         hooks.start();
         try (RunningServer server = Launch.on(data).startReady()) {
             Client http = server.client();

@@ -27,18 +27,17 @@ class MetricsClusterIT {
     private static final int PATIENCE_SECONDS = 60;
 
     private static final int METRICS = 3_001;
-    private static final String RULES =
-            """
+    private static final String RULES = """
             {"name": "shop", "interval": "1s", "rules": [
               {"alert": "Visited", "expr": "visits_total > 0"}]}
             """;
 
     /** The page counts its visits: as many as there are samples if each is scraped once. */
-    private static final String MISSED =
-            "max_over_time(visits_total[1h]) - min_over_time(visits_total[1h]) + 1"
-                    + " - count_over_time(visits_total[1h])";
+    private static final String MISSED = "max_over_time(visits_total[1h]) - min_over_time(visits_total[1h]) + 1"
+            + " - count_over_time(visits_total[1h])";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Set<String> seen = new HashSet<>();
 
@@ -53,7 +52,10 @@ class MetricsClusterIT {
     }
 
     private static String header(String letter, String name) {
-        return letter.lines().filter(line -> line.startsWith(name + ": ")).findFirst().orElse("");
+        return letter.lines()
+                .filter(line -> line.startsWith(name + ": "))
+                .findFirst()
+                .orElse("");
     }
 
     /** All samples up to a time, as a node has them. */
@@ -68,14 +70,15 @@ class MetricsClusterIT {
     /** Samples that a killed node sent to one node alone reach the others when it is back. */
     private static void awaitSamePast(Cluster cluster, String seconds) {
         Await.until(
-                () -> cluster.nodes().stream().map(node -> past(cluster, node, seconds)).toList(),
+                () -> cluster.nodes().stream()
+                        .map(node -> past(cluster, node, seconds))
+                        .toList(),
                 pasts -> pasts.stream().distinct().count() == 1);
     }
 
     /** A node that has just taken over the lead has not scraped yet. */
     private static void awaitHealthyTarget(Client node) {
-        Await.untilAsserted(
-                () -> node.get("/api/v1/targets").has("/data/activeTargets/1/health", "up"));
+        Await.untilAsserted(() -> node.get("/api/v1/targets").has("/data/activeTargets/1/health", "up"));
     }
 
     @Test
@@ -98,16 +101,15 @@ class MetricsClusterIT {
             push(cluster.client(1 + first % 3));
             cluster.run("kill", "" + first);
             double killed = System.currentTimeMillis() / 1e3;
-            List<Integer> left = cluster.nodes().stream().filter(node -> node != first).toList();
+            List<Integer> left =
+                    cluster.nodes().stream().filter(node -> node != first).toList();
             Client one = cluster.client(left.get(0));
             double before = MetricsIT.await(one, "max_over_time(visits_total[1h])");
             // then another one goes on
             MetricsIT.await(one, "visits_total > 3 + " + before);
             assertTrue(MetricsIT.await(one, MISSED) <= 2, "a target is scraped twice");
             awaitHealthyTarget(one);
-            MetricsIT.await(
-                    one,
-                    String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
+            MetricsIT.await(one, String.format(Locale.ROOT, "count(timestamp(rows) > %f) == 12000", killed));
             one.put("/v1/retention", "{\"hour_days\":900}").expect(200);
             // and the node that comes back has what it missed
             cluster.run("restart", "" + first);
@@ -115,11 +117,16 @@ class MetricsClusterIT {
             for (int node : cluster.nodes()) {
                 assertEquals(
                         "{\"raw_days\":365,\"minute_days\":365,\"hour_days\":900}",
-                        cluster.client(node).get("/v1/retention").expect(200).body().strip());
+                        cluster.client(node)
+                                .get("/v1/retention")
+                                .expect(200)
+                                .body()
+                                .strip());
             }
             MetricsIT.await(cluster.client(first), "visits_total > 3 + " + before);
-            String time =
-                    MetricsIT.ask(one, "timestamp(visits_total) - 2").at("/0/value/1").asText();
+            String time = MetricsIT.ask(one, "timestamp(visits_total) - 2")
+                    .at("/0/value/1")
+                    .asText();
             awaitSamePast(cluster, time);
             // and the mail about the end is the only other one
             cluster.client(first).delete("/v1/alert-rules/shop").expect(200);
@@ -139,10 +146,9 @@ class MetricsClusterIT {
 
     /** A group near the size limit. */
     private static void push(Client follower) {
-        String rows =
-                IntStream.range(0, 12_000)
-                        .mapToObj(i -> "rows{table=\"" + i + "\"} 1\n")
-                        .collect(Collectors.joining());
+        String rows = IntStream.range(0, 12_000)
+                .mapToObj(i -> "rows{table=\"" + i + "\"} 1\n")
+                .collect(Collectors.joining());
         follower.send("PUT", "/metrics/job/dump", "text/plain", rows).expect(200);
     }
 
@@ -155,9 +161,7 @@ class MetricsClusterIT {
                 .expect(200);
         cluster.client(2).put("/v1/alert-rules/shop", RULES).expect(200);
         cluster.client(3)
-                .put(
-                        "/v1/scrapes/shop",
-                        "{\"targets\":[\"%s\"],\"interval_seconds\":1}".formatted(target.address()))
+                .put("/v1/scrapes/shop", "{\"targets\":[\"%s\"],\"interval_seconds\":1}".formatted(target.address()))
                 .expect(200);
     }
 }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Targets that are scraped, and what queries find of them after a kill. */
 public class MetricsIT {
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     static JsonNode ask(Client http, String query) {
         String encoded = URLEncoder.encode(query, StandardCharsets.UTF_8);
@@ -44,10 +45,8 @@ public class MetricsIT {
         String range = "start=" + (now - 60) + "&end=" + now;
         String match = range + "&limit=40000&match%5B%5D=visits_total";
         form(http, "query", "query=1%2B1&time=4").has("/data/result/1", "2");
-        form(http, "query_range", range + "&step=1&query=visits_total")
-                .has("/data/result/0/metric/pool", "a");
-        form(http, "query_range", range + "&step=0.01&query=vector(1)")
-                .has("/data/result/0/values/6000/1", "1");
+        form(http, "query_range", range + "&step=1&query=visits_total").has("/data/result/0/metric/pool", "a");
+        form(http, "query_range", range + "&step=0.01&query=vector(1)").has("/data/result/0/values/6000/1", "1");
         form(http, "series", match).has("/data/0/job", "shop");
         form(http, "labels", match).has("/data/4", "pool");
         form(http, "label/job/values", match).has("/data/0", "shop");
@@ -58,8 +57,7 @@ public class MetricsIT {
         http.get("/api/v1/rules?type=alert&group_limit=40").has("/status", "success");
         http.get("/api/v1/rules?type=none").expect(400).has("/errorType", "bad_data");
         await(http, "windlass_samples_damaged_blocks == 0");
-        http.get("/api/v1/metadata?metric=windlass_ready&limit=1")
-                .has("/data/windlass_ready/0/type", "gauge");
+        http.get("/api/v1/metadata?metric=windlass_ready&limit=1").has("/data/windlass_ready/0/type", "gauge");
     }
 
     private static Got form(Client http, String path, String form) {
@@ -68,14 +66,12 @@ public class MetricsIT {
     }
 
     private void outliveAKill(ScrapedTarget target) throws IOException {
-        String job =
-                "{\"http\":\"http://%s/found\",\"interval_seconds\":1,\"labels\":{\"pool\":\"a\"}}"
-                        .formatted(target.address());
+        String job = "{\"http\":\"http://%s/found\",\"interval_seconds\":1,\"labels\":{\"pool\":\"a\"}}"
+                .formatted(target.address());
         double before;
         try (RunningServer server = Launch.on(data).startReady()) {
             Client http = server.client();
-            http.put("/v1/scrapes/shop", "{}")
-                    .problem(400, "invalid-field", "not-executed", "never");
+            http.put("/v1/scrapes/shop", "{}").problem(400, "invalid-field", "not-executed", "never");
             http.put("/v1/scrapes/shop", job).expect(200).has("/name", "shop");
             await(http, "visits_total{job=\"shop\",pool=\"a\"} > 1");
             answersGrafana(http);

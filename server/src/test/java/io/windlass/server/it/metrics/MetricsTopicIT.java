@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A topic before the store keeps the samples that arrive while the store is down. */
 class MetricsTopicIT {
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     private static void send(Client http, byte[] value) {
         String message = "{\"messages\":[{\"encoding\":\"base64\",\"value\":\"%s\"}]}";
@@ -45,11 +46,10 @@ class MetricsTopicIT {
 
     private static void awaitCommitted(Client http, int offset) {
         Await.until(
-                () ->
-                        http.get("/v1/groups/windlass-metrics")
-                                .json()
-                                .at("/partitions/0/committed")
-                                .asInt(),
+                () -> http.get("/v1/groups/windlass-metrics")
+                        .json()
+                        .at("/partitions/0/committed")
+                        .asInt(),
                 committed -> committed >= offset);
     }
 

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page "Move from Prometheus" with a real Prometheus and a real Alertmanager. */
 class MoveFromPrometheusIT {
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             disk_used{disk="a"} %1$d
             disk_used{disk="c"} %1$d
             # TYPE wait histogram
@@ -34,7 +33,8 @@ class MoveFromPrometheusIT {
 
     private final long start = System.currentTimeMillis() / 1_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private MovedSetup old;
     private Client node;
@@ -56,8 +56,9 @@ class MoveFromPrometheusIT {
     @Test
     void bothGiveTheSameAnswersAndSendTheSameNotifications() throws IOException {
         try (MovedSetup setup = new MovedSetup(directory);
-                RunningServer server =
-                        Launch.on(directory.resolve("node")).with("http.url=http://node").start()) {
+                RunningServer server = Launch.on(directory.resolve("node"))
+                        .with("http.url=http://node")
+                        .start()) {
             old = setup;
             old.page = PAGE.formatted(50) + "gone 1\n";
             old.start(history());
@@ -80,8 +81,7 @@ class MoveFromPrometheusIT {
     }
 
     private VerbRun verb(String... arguments) {
-        Stream<String> first =
-                Stream.of("import", "--target", "" + node.base(), "http://" + old.prometheus);
+        Stream<String> first = Stream.of("import", "--target", "" + node.base(), "http://" + old.prometheus);
         return VerbRun.of(Stream.concat(first, Stream.of(arguments)).toArray(String[]::new));
     }
 
@@ -90,48 +90,44 @@ class MoveFromPrometheusIT {
     }
 
     private void refusalsAreNamed() {
-        node.put("/v1/retention", "{\"raw_days\":3,\"minute_days\":3,\"hour_days\":3}").expect(200);
+        node.put("/v1/retention", "{\"raw_days\":3,\"minute_days\":3,\"hour_days\":3}")
+                .expect(200);
         verb().refused(1, "--source-login-file");
         verb("" + directory.resolve("rules/disk.yml")).refused(1, "no configuration");
         verb("--flip").refused(2, "--flip");
         VerbRun ancient = verb(login(), "--match=ancient", "--match=orders_total{env=\"prod\"}");
         assertEquals(1, ancient.exit(), ancient.errors());
-        assertTrue(
-                ancient.errors().contains("not imported: 2 samples are older"), ancient.errors());
+        assertTrue(ancient.errors().contains("not imported: 2 samples are older"), ancient.errors());
         assertTrue(ancient.output().startsWith("samples=1202 "), ancient.output());
     }
 
     /** Returns the result of the history. */
     private JsonObject move() {
-        VerbRun run =
-                verb(
-                                login(),
-                                "--json",
-                                "--from="
-                                        + Instant.ofEpochSecond(start - 2 * MovedSetup.DAY_SECONDS),
-                                directory.resolve("prometheus.yml").toString(),
-                                directory.resolve("alertmanager.yml").toString())
-                        .done();
+        VerbRun run = verb(
+                        login(),
+                        "--json",
+                        "--from=" + Instant.ofEpochSecond(start - 2 * MovedSetup.DAY_SECONDS),
+                        directory.resolve("prometheus.yml").toString(),
+                        directory.resolve("alertmanager.yml").toString())
+                .done();
         assertEquals(1, run.errors().lines().count(), run.errors());
         assertTrue(run.errors().contains("is imported as le=~\"1|1[.]0\""), run.errors());
-        return new JsonObject(
-                run.output()
-                        .lines()
-                        .filter(line -> line.contains("samples"))
-                        .findFirst()
-                        .orElseThrow());
+        return new JsonObject(run.output()
+                .lines()
+                .filter(line -> line.contains("samples"))
+                .findFirst()
+                .orElseThrow());
     }
 
     /** A scrape that runs during the cutover may be missing. */
     private void pastIsTheSame(String cutover) {
         String before = Instant.parse(cutover).minusSeconds(2).toString();
-        for (String query :
-                List.of(
-                        "orders_total[2d]",
-                        "resets(orders_total[2d])",
-                        "last_over_time(gone[1h])",
-                        "{job=\"shop\",le=\"\"}[1h]",
-                        "count by (__name__) ({job=\"shop\"})")) {
+        for (String query : List.of(
+                "orders_total[2d]",
+                "resets(orders_total[2d])",
+                "last_over_time(gone[1h])",
+                "{job=\"shop\",le=\"\"}[1h]",
+                "count by (__name__) ({job=\"shop\"})")) {
             List<String> expected = ofPrometheus(query, before);
             assertFalse(expected.isEmpty(), query);
             assertEquals(expected, ask(node.base().toString(), query, before), query);
@@ -142,13 +138,12 @@ class MoveFromPrometheusIT {
         old.page = PAGE.formatted(95);
         awaitNotifications(2);
         String time = Instant.now().toString();
-        for (String query :
-                List.of(
-                        "{__name__=~\"up|.*disk.*|debug.*\",job=\"shop\"}",
-                        "ALERTS",
-                        "histogram_quantile(0.5, wait_bucket)",
-                        "last_over_time(job:quick[3s])",
-                        "count(last_over_time(wait_bucket[1h]))")) {
+        for (String query : List.of(
+                "{__name__=~\"up|.*disk.*|debug.*\",job=\"shop\"}",
+                "ALERTS",
+                "histogram_quantile(0.5, wait_bucket)",
+                "last_over_time(job:quick[3s])",
+                "count(last_over_time(wait_bucket[1h]))")) {
             assertEquals(ofPrometheus(query, time), ask(node.base().toString(), query, time));
         }
         old.page = PAGE.formatted(60);
@@ -156,8 +151,7 @@ class MoveFromPrometheusIT {
     }
 
     private void silencesAreCopied() {
-        String script =
-                """
+        String script = """
                 amtool silence add disk=z -a ann -c repair --alertmanager.url=OLD
                 amtool silence query -o json --alertmanager.url=OLD |
                   amtool silence import --alertmanager.url=NODE
@@ -185,14 +179,13 @@ class MoveFromPrometheusIT {
 
     /** The series of an answer, sorted. */
     private List<String> ask(String address, String query, String time) {
-        String answer =
-                Commands.run(
-                        directory,
-                        "curl",
-                        "-sSf",
-                        address + "/api/v1/query?time=" + time,
-                        "--data-urlencode",
-                        "query=" + query);
+        String answer = Commands.run(
+                directory,
+                "curl",
+                "-sSf",
+                address + "/api/v1/query?time=" + time,
+                "--data-urlencode",
+                "query=" + query);
         return new JsonObject(answer)
                 .getJsonObject("data").getJsonArray("result").stream()
                         .map(Object::toString)

@@ -21,10 +21,9 @@ final class MovedSetup implements AutoCloseable {
     static final long DAY_SECONDS = 86_400;
     static final String LOGIN = "admin:test";
 
-    private static final Map<String, String> FILES =
-            Map.of(
-                    "prometheus.yml",
-                    """
+    private static final Map<String, String> FILES = Map.of(
+            "prometheus.yml",
+            """
                     global:
                       scrape_interval: 1s
                       evaluation_interval: 1s
@@ -40,8 +39,8 @@ final class MovedSetup implements AutoCloseable {
                     alerting:
                       alertmanagers: [{static_configs: [{targets: ["MANAGER"]}]}]
                     """,
-                    "rules/disk.yml",
-                    """
+            "rules/disk.yml",
+            """
                     groups:
                       - name: disk
                         rules:
@@ -52,8 +51,8 @@ final class MovedSetup implements AutoCloseable {
                             labels: {severity: page}
                             annotations: {summary: "{{ $labels.disk }} is at {{ $value }}"}
                     """,
-                    "alertmanager.yml",
-                    """
+            "alertmanager.yml",
+            """
                     templates: [templates/*.tmpl]
                     route:
                       receiver: nobody
@@ -73,20 +72,19 @@ final class MovedSetup implements AutoCloseable {
                             channel: "#ops"
                             text: '{{ template "lines" . }}'
                     """,
-                    "templates/team.tmpl",
-                    """
+            "templates/team.tmpl",
+            """
                     {{ define "lines" }}{{ range .Alerts }}
                     \t{{ .Annotations.summary }}; {{ end }}{{ end }}
                     """,
-                    "secrets/token",
-                    "sesame\n",
-                    "secrets/slack",
-                    "http://OWN/chat",
-                    "secrets/login",
-                    LOGIN + "\n",
-                    "web.yml",
-                    "basic_auth_users: {admin:"
-                            + " $2b$12$hNf2lSsxfm0.i4a.1kVpSOVyBCfIB51VRjgBUyv6kdnyTlgWj81Ay}");
+            "secrets/token",
+            "sesame\n",
+            "secrets/slack",
+            "http://OWN/chat",
+            "secrets/login",
+            LOGIN + "\n",
+            "web.yml",
+            "basic_auth_users: {admin:" + " $2b$12$hNf2lSsxfm0.i4a.1kVpSOVyBCfIB51VRjgBUyv6kdnyTlgWj81Ay}");
 
     final String prometheus = "127.0.0.1:" + FreePort.next();
     final String manager = "127.0.0.1:" + FreePort.next();
@@ -123,12 +121,8 @@ final class MovedSetup implements AutoCloseable {
                             .replace("DIRECTORY", directory.toString()));
         }
         Files.writeString(directory.resolve("history"), history + "# EOF\n");
-        Commands.run(
-                directory, "promtool tsdb create-blocks-from openmetrics history".split(" ", -1));
-        run(
-                "prometheus-alertmanager",
-                manager,
-                "alertmanager.yml --storage.path=alerts --cluster.listen-address=");
+        Commands.run(directory, "promtool tsdb create-blocks-from openmetrics history".split(" ", -1));
+        run("prometheus-alertmanager", manager, "alertmanager.yml --storage.path=alerts --cluster.listen-address=");
         run(
                 "prometheus",
                 prometheus,
@@ -138,22 +132,19 @@ final class MovedSetup implements AutoCloseable {
 
     private void run(String program, String address, String rest) throws IOException {
         String line = program + " --web.listen-address=" + address + " --config.file=" + rest;
-        programs.add(
-                new ProcessBuilder(line.split(" ", -1))
-                        .directory(directory.toFile())
-                        .redirectError(directory.resolve(program + ".log").toFile())
-                        .start());
+        programs.add(new ProcessBuilder(line.split(" ", -1))
+                .directory(directory.toFile())
+                .redirectError(directory.resolve(program + ".log").toFile())
+                .start());
     }
 
     private void serve(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         boolean isAllowed = true;
         if (path.equals("/metrics")) {
-            isAllowed =
-                    "Bearer sesame".equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            isAllowed = "Bearer sesame".equals(exchange.getRequestHeaders().getFirst("Authorization"));
         } else {
-            String body =
-                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             String agent = "" + exchange.getRequestHeaders().getFirst("User-Agent");
             (agent.startsWith("Alertmanager/") ? fromManager : fromNode)
                     .add(path + " " + comparable(new JsonObject(body).getMap()));

@@ -32,8 +32,7 @@ class ScrapeIT {
     private static final String CONFIG = "/v1/prometheus-config";
 
     /** Its first series tells what the request was. */
-    private static final String PAGE =
-            """
+    private static final String PAGE = """
             request{uri="%s",login="%s",timeout="%s"} 1
             pushed{job="batch",instance="",exported_job="inner",tmp_id="7"} 2
             # TYPE latency histogram
@@ -46,23 +45,21 @@ class ScrapeIT {
             stamped 7 %d
             """;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static void serve(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        String page =
-                path.equals("/found")
-                        ? "[{\"targets\":[\"127.0.0.1:%d\"],\"labels\":{\"__meta_rack\":\"r1\"}}]"
-                                .formatted(exchange.getLocalAddress().getPort())
-                        : PAGE.formatted(
-                                exchange.getRequestURI(),
-                                exchange.getRequestHeaders().getFirst("Authorization"),
-                                exchange.getRequestHeaders()
-                                        .getFirst("X-Prometheus-Scrape-Timeout-Seconds"),
-                                System.currentTimeMillis() - 400_000);
+        String page = path.equals("/found")
+                ? "[{\"targets\":[\"127.0.0.1:%d\"],\"labels\":{\"__meta_rack\":\"r1\"}}]"
+                        .formatted(exchange.getLocalAddress().getPort())
+                : PAGE.formatted(
+                        exchange.getRequestURI(),
+                        exchange.getRequestHeaders().getFirst("Authorization"),
+                        exchange.getRequestHeaders().getFirst("X-Prometheus-Scrape-Timeout-Seconds"),
+                        System.currentTimeMillis() - 400_000);
         byte[] body = page.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders()
-                .add("Content-Type", path.equals("/found") ? "application/json" : "text/plain");
+        exchange.getResponseHeaders().add("Content-Type", path.equals("/found") ? "application/json" : "text/plain");
         exchange.getResponseHeaders().add("Location", "/metrics/");
         exchange.sendResponseHeaders(path.equals("/mounted") ? 307 : 200, body.length);
         exchange.getResponseBody().write(body);
@@ -71,29 +68,25 @@ class ScrapeIT {
 
     @Test
     void theSameFileGivesTheSameTargetsAndSeriesAsInPrometheus() throws IOException {
-        HttpServer exporter =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer exporter = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         exporter.createContext("/", ScrapeIT::serve);
         exporter.start();
         String file = file("127.0.0.1:" + exporter.getAddress().getPort());
         int port = FreePort.next();
-        Process prometheus =
-                new ProcessBuilder(
-                                "prometheus",
-                                "--config.file=prometheus.yml",
-                                "--storage.tsdb.path=samples",
-                                "--web.listen-address=127.0.0.1:" + port)
-                        .directory(directory.toFile())
-                        .redirectError(directory.resolve("prometheus.log").toFile())
-                        .start();
+        Process prometheus = new ProcessBuilder(
+                        "prometheus",
+                        "--config.file=prometheus.yml",
+                        "--storage.tsdb.path=samples",
+                        "--web.listen-address=127.0.0.1:" + port)
+                .directory(directory.toFile())
+                .redirectError(directory.resolve("prometheus.log").toFile())
+                .start();
         try (RunningServer server = Launch.on(directory.resolve("node")).startReady()) {
             Client http = server.client();
             upload(http, "", file).expect(200).has("/jobs/0", "node");
             Client peer = new Client(URI.create("http://127.0.0.1:" + port));
             Await.until(
-                    () ->
-                            Files.readString(directory.resolve("prometheus.log"))
-                                    .contains("ready to receive"));
+                    () -> Files.readString(directory.resolve("prometheus.log")).contains("ready to receive"));
             Await.untilAsserted(() -> assertAlike(15, targets(peer), targets(http)));
             Await.untilAsserted(() -> assertAlike(98, series(peer), series(http)));
             givesItsExternalLabelsToAlerts(http);
@@ -113,14 +106,11 @@ class ScrapeIT {
 
     private String file(String exporter) throws IOException {
         Files.writeString(directory.resolve("password"), "hush\n");
-        Files.writeString(
-                directory.resolve("a.targets.yml"),
-                "- {targets: ['" + exporter + "'], labels: {a: 1}}");
+        Files.writeString(directory.resolve("a.targets.yml"), "- {targets: ['" + exporter + "'], labels: {a: 1}}");
         try (InputStream in = ScrapeIT.class.getResourceAsStream("/metrics/prometheus.yml")) {
-            String text =
-                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                            .replace("EXPORTER", exporter)
-                            .replace("DIRECTORY", directory.toString());
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("EXPORTER", exporter)
+                    .replace("DIRECTORY", directory.toString());
             Files.writeString(directory.resolve("prometheus.yml"), text);
             return text;
         }
@@ -134,20 +124,13 @@ class ScrapeIT {
         JsonNode data = http.get("/api/v1/targets").expect(200).json().path("data");
         Set<String> all = new TreeSet<>();
         for (JsonNode target : data.path("activeTargets")) {
-            all.add(
-                    List.of(
-                                    "scrapePool",
-                                    "health",
-                                    "labels",
-                                    "discoveredLabels",
-                                    "scrapeUrl",
-                                    "scrapeTimeout")
-                            .stream()
-                            .map(target::get)
-                            .toList()
-                            .toString());
+            all.add(List.of("scrapePool", "health", "labels", "discoveredLabels", "scrapeUrl", "scrapeTimeout").stream()
+                    .map(target::get)
+                    .toList()
+                    .toString());
         }
-        data.path("droppedTargets").forEach(one -> all.add(one.get("discoveredLabels").toString()));
+        data.path("droppedTargets")
+                .forEach(one -> all.add(one.get("discoveredLabels").toString()));
         all.removeIf(target -> target.startsWith("[\"windlass\""));
         return all;
     }
@@ -155,34 +138,28 @@ class ScrapeIT {
     private static Set<String> series(Client http) {
         String query = "{job!~'windlass|',__name__!~'scrape_duration_seconds|scrape_series_added'}";
         Set<String> all = new TreeSet<>();
-        MetricsIT.ask(http, query)
-                .forEach(one -> all.add(one.get("metric") + " " + one.at("/value/1")));
+        MetricsIT.ask(http, query).forEach(one -> all.add(one.get("metric") + " " + one.at("/value/1")));
         return all;
     }
 
     private static void givesItsExternalLabelsToAlerts(Client http) {
-        String rule =
-                "{alert: A, expr: vector(1), annotations: {at: '{{ $externalLabels.site }}'}}";
-        http.put("/v1/alert-rules/site", "{interval: 1s, rules: [" + rule + "]}").expect(200);
-        Await.untilAsserted(
-                () -> http.get("/api/v1/alerts").has("/data/alerts/0/annotations/at", "test"));
+        String rule = "{alert: A, expr: vector(1), annotations: {at: '{{ $externalLabels.site }}'}}";
+        http.put("/v1/alert-rules/site", "{interval: 1s, rules: [" + rule + "]}")
+                .expect(200);
+        Await.untilAsserted(() -> http.get("/api/v1/alerts").has("/data/alerts/0/annotations/at", "test"));
         http.delete("/v1/alert-rules/site");
     }
 
     private static void changesAllOrNothing(Client http, String file) {
-        for (String path :
-                List.of(CONFIG, "/v1/scrapes", "/v1/alert-entries/0", "/api/v1/targets")) {
+        for (String path : List.of(CONFIG, "/v1/scrapes", "/v1/alert-entries/0", "/api/v1/targets")) {
             assertFalse(http.get(path).expect(200).json().toString().contains("hush"), path);
         }
         String pods = "scrape_configs: [{job_name: pods, kubernetes_sd_configs: [{role: pod}]}]";
-        assertTrue(
-                upload(http, "", pods)
-                        .expect(400)
-                        .at("/detail")
-                        .startsWith("scrape_configs[0].kubernetes_sd_configs: "));
-        upload(http, "?skip_unsupported=true&dry_run=true", pods)
-                .expect(200)
-                .has("/removed_jobs/0", "node");
+        assertTrue(upload(http, "", pods)
+                .expect(400)
+                .at("/detail")
+                .startsWith("scrape_configs[0].kubernetes_sd_configs: "));
+        upload(http, "?skip_unsupported=true&dry_run=true", pods).expect(200).has("/removed_jobs/0", "node");
         http.put("/v1/scrapes/node", "{\"targets\":[]}").expect(400);
         http.delete("/v1/scrapes/node").expect(400);
         http.get("/v1/scrapes/node").expect(200).has("/source", "prometheus-config");

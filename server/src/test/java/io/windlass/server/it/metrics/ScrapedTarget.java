@@ -30,17 +30,14 @@ final class ScrapedTarget implements AutoCloseable {
     }
 
     private void page(String path, String type, String text) {
-        server.createContext(
-                path,
-                exchange -> {
-                    String words =
-                            text.contains("%d") ? text.formatted(visits.incrementAndGet()) : text;
-                    byte[] body = words.getBytes(StandardCharsets.UTF_8);
-                    exchange.getResponseHeaders().add("Content-Type", type);
-                    exchange.sendResponseHeaders(200, body.length);
-                    exchange.getResponseBody().write(body);
-                    exchange.close();
-                });
+        server.createContext(path, exchange -> {
+            String words = text.contains("%d") ? text.formatted(visits.incrementAndGet()) : text;
+            byte[] body = words.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", type);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
     }
 
     @Override

@@ -43,18 +43,13 @@ final class SmallMailServer implements AutoCloseable {
     }
 
     private void serve(Socket client) throws IOException {
-        BufferedReader in =
-                new BufferedReader(
-                        new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+        BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
         PrintWriter out = new PrintWriter(client.getOutputStream(), true, StandardCharsets.UTF_8);
         out.print("220 small\r\n");
         out.flush();
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             boolean isLetter = line.equals("DATA");
-            out.print(
-                    isLetter
-                            ? "354 go on\r\n"
-                            : line.equals("QUIT") ? "221 bye\r\n" : "250 ok\r\n");
+            out.print(isLetter ? "354 go on\r\n" : line.equals("QUIT") ? "221 bye\r\n" : "250 ok\r\n");
             out.flush();
             if (isLetter) {
                 letters.add(letter(in));

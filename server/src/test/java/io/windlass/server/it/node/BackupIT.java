@@ -26,7 +26,8 @@ public class BackupIT {
     private static final int CLIENTS = 3;
     private static final int ANSWERS_LATER = 300;
 
-    @TempDir private Path place;
+    @TempDir
+    private Path place;
 
     /** The load of each partition. */
     private final Map<Integer, GroupLoad> loads = new TreeMap<>();
@@ -50,8 +51,7 @@ public class BackupIT {
         backUpAndRestore(groups, 3, ANSWERS_FOR_A_SNAPSHOT);
     }
 
-    private void backUpAndRestore(List<String> groups, int partitions, int answersBefore)
-            throws Exception {
+    private void backUpAndRestore(List<String> groups, int partitions, int answersBefore) throws Exception {
         Path backup = place.resolve("backup");
         Map<Integer, Long> acknowledged = new TreeMap<>();
         BackupProcess made;
@@ -77,11 +77,8 @@ public class BackupIT {
         BackupProcess.verify(backup).done();
         copy(backup, place.resolve("restored"));
         Map<Integer, Long> cut = positions(made);
-        acknowledged.forEach(
-                (partition, position) ->
-                        assertTrue(
-                                position <= cut.get(partition),
-                                partition + ":" + position + " is not in " + made.output()));
+        acknowledged.forEach((partition, position) ->
+                assertTrue(position <= cut.get(partition), partition + ":" + position + " is not in " + made.output()));
         restoredTwice(partitions, cut);
         BackupProcess.verify(backup).done();
         BackupProcess.verify(place.resolve("restored")).refused(3, "did a node run on it");
@@ -109,7 +106,8 @@ public class BackupIT {
         int others = otherAccounts.getOrDefault(partition, 0) + (loads.size() > 1 ? 1 : 0);
         load.mustMatch(http, cut, others);
         for (GroupLoad.Entry entry : load.after(cut)) {
-            http.get("/v1/transfers/" + entry.id() + "?from_account=" + entry.from()).expect(404);
+            http.get("/v1/transfers/" + entry.id() + "?from_account=" + entry.from())
+                    .expect(404);
         }
         assertEquals(partition + ":" + cut, position(http, partition));
     }
@@ -120,11 +118,8 @@ public class BackupIT {
     }
 
     private void writesGoOn(Client http, String id, Map<Integer, Long> cut, int further) {
-        loads.forEach(
-                (partition, load) ->
-                        assertEquals(
-                                partition + ":" + (cut.get(partition) + further),
-                                load.payOnce(http, id)));
+        loads.forEach((partition, load) ->
+                assertEquals(partition + ":" + (cut.get(partition) + further), load.payOnce(http, id)));
     }
 
     /** One group of accounts for each partition, the first that is found. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** When there is no backup, the last line says why, and nothing is left that looks like one. */
 class BackupRefusedIT {
-    @TempDir private Path place;
+    @TempDir
+    private Path place;
 
     @Test
     void whatCannotBeBackedUpIsRefusedWithAWord() throws Exception {
@@ -70,13 +71,8 @@ class BackupRefusedIT {
     /** Simulates a full disk by limiting the process to files of 1 KiB. */
     private void aFullDisk(Path data, Path target) throws Exception {
         String limited = "ulimit -f 1 && exec \"$@\"";
-        BackupProcess full =
-                BackupProcess.run(
-                        List.of("bash", "-c", limited, "bash"),
-                        "--data",
-                        data.toString(),
-                        "--to",
-                        target.toString());
+        BackupProcess full = BackupProcess.run(
+                List.of("bash", "-c", limited, "bash"), "--data", data.toString(), "--to", target.toString());
         full.refused(1, "nothing is left of it");
         assertTrue(full.errors().contains("File too large"), full::toString);
         assertFalse(Files.exists(target));

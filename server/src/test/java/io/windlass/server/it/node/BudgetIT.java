@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BudgetIT {
     private static final int REQUESTS_MAX = 5_000;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aSystemThatIsOffHasNoRouteOrFileAndFindsItsDataWhenItIsOnAgain() throws Exception {
@@ -39,8 +40,7 @@ class BudgetIT {
             Client http = server.client();
             http.put(topic, "{}").expect(201);
             http.put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
-            for (String off :
-                    List.of("/v1/payments", "/v1/hotels/h", "/v1/users/u", "/api/v1/labels")) {
+            for (String off : List.of("/v1/payments", "/v1/hotels/h", "/v1/users/u", "/api/v1/labels")) {
                 http.get(off).expect(404).has("/code", "not-found");
             }
             assertFalse(http.get("/openapi.json").body().contains("/v1/leaderboards"));
@@ -67,17 +67,10 @@ class BudgetIT {
         KeySecret greedy = KeySecret.draw(new SecureRandom());
         KeySecret hotelier = KeySecret.draw(new SecureRandom());
         KeySecret other = KeySecret.draw(new SecureRandom());
-        Launch launch =
-                Launch.on(data)
-                        .with("memory.tables=40000000")
-                        .with("memory.tenants=7=1%,9=1%")
-                        .with(
-                                "http.keys="
-                                        + line(greedy, 7)
-                                        + ","
-                                        + line(other, 8)
-                                        + ","
-                                        + line(hotelier, 9));
+        Launch launch = Launch.on(data)
+                .with("memory.tables=40000000")
+                .with("memory.tenants=7=1%,9=1%")
+                .with("http.keys=" + line(greedy, 7) + "," + line(other, 8) + "," + line(hotelier, 9));
         try (RunningServer server = launch.startReady()) {
             Client open = server.client();
             Client seven = new Client(open.base(), open.http(), greedy.text());
@@ -86,10 +79,12 @@ class BudgetIT {
 
             untilRefused(n -> seven.put("/v1/accounts/a" + n, accountWithMetadata()));
             eight.put("/v1/accounts/a0", accountWithMetadata()).expect(201);
-            seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t")).expect(200);
+            seven.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "a0", "1", "t"))
+                    .expect(200);
 
             Client nine = new Client(open.base(), open.http(), hotelier.text());
-            nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}").expect(201);
+            nine.put("/v1/hotels/h", "{\"name\":\"Harbour\",\"currency\":\"USD\"}")
+                    .expect(201);
             untilRefused(n -> openNights(nine, "t" + Math.min(n, 50)));
 
             seven.post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
@@ -112,8 +107,7 @@ class BudgetIT {
                     .forEach(i -> http.post("/v1/topics/b/messages", large).expect(200));
             for (int i = 0; i < 20; i++) {
                 deaf.add(new Socket(http.base().getHost(), http.base().getPort()));
-                String live =
-                        "GET /v1/topics/b/live?partition=0&offset=0 HTTP/1.1\r\nHost: x\r\n\r\n";
+                String live = "GET /v1/topics/b/live?partition=0&offset=0 HTTP/1.1\r\nHost: x\r\n\r\n";
                 deaf.get(i).getOutputStream().write(live.getBytes(UTF_8));
             }
             String page = "/v1/topics/b/partitions/0/messages";
@@ -128,12 +122,11 @@ class BudgetIT {
     }
 
     private static void untilRefused(IntFunction<Got> request) {
-        Got refusal =
-                IntStream.range(0, REQUESTS_MAX)
-                        .mapToObj(request)
-                        .filter(got -> got.status() >= 300 || got.body().contains("storage-full"))
-                        .findFirst()
-                        .orElseThrow();
+        Got refusal = IntStream.range(0, REQUESTS_MAX)
+                .mapToObj(request)
+                .filter(got -> got.status() >= 300 || got.body().contains("storage-full"))
+                .findFirst()
+                .orElseThrow();
         assertTrue(refusal.body().contains("this tenant's share"), refusal.body());
     }
 
@@ -142,9 +135,8 @@ class BudgetIT {
         String room = "{\"name\":\"Room\",\"rooms\":10,\"guests\":2,\"rate\":\"90.00\"}";
         http.put("/v1/hotels/h/room-types/" + type, room);
         LocalDate from = LocalDate.now(ZoneOffset.UTC).plusDays(1);
-        String change =
-                "{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",\"rate\":\"120\"}"
-                        .formatted(type, from, from.plusYears(2));
+        String change = "{\"room_type\":\"%s\",\"from\":\"%s\",\"to\":\"%s\",\"rate\":\"120\"}"
+                .formatted(type, from, from.plusYears(2));
         return http.post("/v1/hotels/h/inventory", "{\"changes\":[" + change + "]}");
     }
 

@@ -20,18 +20,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node under the conditions of a container. */
 class ContainerIT {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Tag("long")
     @Test
     void aNodeWaitsUntilItsOwnNameResolves() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
         String options = "JDK_JAVA_OPTIONS=-Dvertx.disableDnsResolver=true -Djdk.net.hosts.file=";
-        Launch launch =
-                Launch.on(directory.resolve("data"))
-                        .withVariable(options + hosts)
-                        .with("systems=wallet")
-                        .with("peers.nodes=1=late.test:" + Launch.freePort());
+        Launch launch = Launch.on(directory.resolve("data"))
+                .withVariable(options + hosts)
+                .with("systems=wallet")
+                .with("peers.nodes=1=late.test:" + Launch.freePort());
         try (RunningServer node = launch.start()) {
             node.awaitError("waiting for the name late.test");
             Files.writeString(hosts, "127.0.0.1 localhost late.test\n");
@@ -52,20 +52,14 @@ class ContainerIT {
     void aNodeListensBesideItsNameAndIsNotReadyWithoutItsPeer() throws IOException {
         int port = Launch.freePort();
         int http = Launch.freePort();
-        Launch launch =
-                Launch.on(directory)
-                        .with("systems=wallet")
-                        .with("http.port=" + http)
-                        .with("peers.listen=127.0.0.1:" + port)
-                        .with("peers.nodes=1=one.invalid:7100,2=127.0.0.1:" + Launch.freePort());
+        Launch launch = Launch.on(directory)
+                .with("systems=wallet")
+                .with("http.port=" + http)
+                .with("peers.listen=127.0.0.1:" + port)
+                .with("peers.nodes=1=one.invalid:7100,2=127.0.0.1:" + Launch.freePort());
         try (RunningServer node = launch.start()) {
-            Await.untilAsserted(
-                    () ->
-                            assertDoesNotThrow(
-                                    () ->
-                                            new Socket(InetAddress.getLoopbackAddress(), port)
-                                                    .close(),
-                                    node::stderr));
+            Await.untilAsserted(() ->
+                    assertDoesNotThrow(() -> new Socket(InetAddress.getLoopbackAddress(), port).close(), node::stderr));
             VerbRun status = VerbRun.of("status", "--json", "--target", "127.0.0.1:" + http);
             assertFalse(status.refused(3, "is not ready").json().getBoolean("ready"));
         }

@@ -27,7 +27,8 @@ class DiskFailureIT {
     private static final int TRANSFERS = 50;
     private static final String SEGMENT = "partitions/1/00000000000000000001.log";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"fdatasync", "pwrite64"})
@@ -42,9 +43,7 @@ class DiskFailureIT {
                 assertThrows(IOException.class, () -> acknowledge(http, "lost-1"));
                 assertEquals(1, server.awaitExit(), server::stderr);
             }
-            assertTrue(
-                    server.lastLine().startsWith("windlass: partition 1 stopped: its disk failed"),
-                    server::stderr);
+            assertTrue(server.lastLine().startsWith("windlass: partition 1 stopped: its disk failed"), server::stderr);
             assertTrue(server.lastLine().contains("Input/output error"), server::stderr);
         }
         try (RunningServer server = launch(data).startReady()) {
@@ -123,8 +122,7 @@ class DiskFailureIT {
     }
 
     private static void flip(Path file, long at) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
             channel.read(one, at);
             one.put(0, (byte) (one.get(0) ^ 1)).flip();

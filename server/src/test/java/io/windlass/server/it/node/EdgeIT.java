@@ -18,7 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A whole server answers about wrong requests, itself, currencies and its books. */
 class EdgeIT {
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
@@ -81,7 +83,8 @@ class EdgeIT {
         http.put("/v1/currencies/XYZ", xyz).expect(200);
         http.put("/v1/currencies/XYZ", xyz.replace("3", "2"))
                 .problem(409, "currency-exists-different", "not-executed", "never");
-        http.put("/v1/accounts/mint", "{\"currency\":\"XYZ\",\"kind\":\"external\"}").expect(201);
+        http.put("/v1/accounts/mint", "{\"currency\":\"XYZ\",\"kind\":\"external\"}")
+                .expect(201);
         http.put("/v1/accounts/hoard", "{\"currency\":\"XYZ\"}").expect(201);
         http.post("/v1/transfers", Bodies.transfer("mint", "hoard", "0.125", "XYZ", "x-1"))
                 .expect(200)
@@ -93,7 +96,8 @@ class EdgeIT {
 
     @Test
     void theBooksBalance() {
-        http.post("/v1/transfers", Bodies.transfer("bank", "alice", "12.34", "b-1")).expect(200);
+        http.post("/v1/transfers", Bodies.transfer("bank", "alice", "12.34", "b-1"))
+                .expect(200);
         Got books = http.get("/v1/audit/trial-balance").expect(200);
         books.has("/balanced", "true")
                 .has("/partitions/0/partition", "1")

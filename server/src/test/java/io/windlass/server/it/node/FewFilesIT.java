@@ -24,15 +24,16 @@ class FewFilesIT {
     /** An address of this machine that is not the payer's. */
     private static final String THEIR_ADDRESS = "127.0.0.2";
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aCrowdOfVisitorsTakesNoFilesFromTheNode() throws Exception {
-        Launch launch =
-                Launch.on(data).under("bash", "-c", "ulimit -n 512; exec \"$@\"", "with-few-files");
+        Launch launch = Launch.on(data).under("bash", "-c", "ulimit -n 512; exec \"$@\"", "with-few-files");
         try (RunningServer server = launch.startReady()) {
             Client http = server.client();
-            assertEquals(256, http.get("/v1/info").json().at("/limits/connections").asInt());
+            assertEquals(
+                    256, http.get("/v1/info").json().at("/limits/connections").asInt());
             server.awaitError("takes 256 connections instead of http.connections=10000");
             List<Socket> visitors = new ArrayList<>();
             try {

@@ -26,21 +26,19 @@ class GeneratedClientIT {
     private static final Path SERVER = Project.root().resolve("server").resolve(Program.target());
     private static final String PRINTED = "25.00\ninsufficient-funds 25.00\n3000000000";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aJavaClientPaysIsRefusedAndReadsALeaderboard() throws Exception {
-        String libraries =
-                SERVER.resolve("generator/*") + File.pathSeparator + SERVER.resolve("lib/*");
+        String libraries = SERVER.resolve("generator/*") + File.pathSeparator + SERVER.resolve("lib/*");
         try (RunningServer node = Launch.on(directory.resolve("data")).startReady()) {
             // when
             Path client = generate(node, "java", "--library=native");
             List<String> compiler = new ArrayList<>(List.of("-nowarn", "-cp", libraries));
             compiler.addAll(List.of("-d", directory.resolve("classes").toString()));
             try (Stream<Path> files = Files.walk(client.resolve("src/main/java"))) {
-                files.map(Path::toString)
-                        .filter(one -> one.endsWith(".java"))
-                        .forEach(compiler::add);
+                files.map(Path::toString).filter(one -> one.endsWith(".java")).forEach(compiler::add);
             }
             jdk("javac", compiler);
             // then
@@ -57,12 +55,10 @@ class GeneratedClientIT {
             // when
             generate(node, "typescript-fetch");
             Path compiler = Files.createDirectory(directory.resolve("compiler"));
-            Packaged.run(
-                    new ProcessBuilder(
-                                    ShortLived.jdk(
-                                            "jar", List.of("xf", SERVER + "/typescript.jar")))
-                            .directory(compiler.toFile()));
-            List<String> options = new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
+            Packaged.run(new ProcessBuilder(ShortLived.jdk("jar", List.of("xf", SERVER + "/typescript.jar")))
+                    .directory(compiler.toFile()));
+            List<String> options =
+                    new ArrayList<>(List.of(find(compiler, "tsc.js").toString()));
             options.addAll(List.of("--strict", "--target", "es2022", "--module", "commonjs"));
             options.addAll(List.of("--lib", "es2022,dom,dom.iterable"));
             options.add(program("use.ts").toString());
@@ -75,8 +71,7 @@ class GeneratedClientIT {
     }
 
     /** Makes a client of the node's own description, into the directory of its program. */
-    private Path generate(RunningServer node, String generator, String... options)
-            throws Exception {
+    private Path generate(RunningServer node, String generator, String... options) throws Exception {
         Path description = directory.resolve("openapi.json");
         Files.writeString(description, node.client().get("/openapi.json").body());
         Path client = directory.resolve("client");

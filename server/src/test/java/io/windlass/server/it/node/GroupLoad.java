@@ -57,8 +57,7 @@ final class GroupLoad implements AutoCloseable {
         int partition = 0;
         for (int i = 0; i <= ACCOUNTS; i++) {
             String kind = i == 0 ? "external" : "customer";
-            String body =
-                    group.isEmpty() ? Bodies.account(kind) : Bodies.affineAccount(kind, "USD");
+            String body = group.isEmpty() ? Bodies.account(kind) : Bodies.affineAccount(kind, "USD");
             accounts.add(group + i);
             Got opened = http.put("/v1/accounts/" + group + i, body).expect(201);
             partition = Integer.parseInt(opened.at("/last_position").split(":", 2)[0]);
@@ -70,13 +69,11 @@ final class GroupLoad implements AutoCloseable {
     void start(Client http, int count) {
         for (int i = 0; i < count; i++) {
             Random random = new Random(i);
-            clients.add(
-                    threads.submit(
-                            () -> {
-                                while (!stops) {
-                                    pay(http, random);
-                                }
-                            }));
+            clients.add(threads.submit(() -> {
+                while (!stops) {
+                    pay(http, random);
+                }
+            }));
         }
     }
 
@@ -112,8 +109,7 @@ final class GroupLoad implements AutoCloseable {
     void mustMatch(Client http, long last, int otherEvents) {
         NavigableMap<Long, Entry> told = entries.headMap(last, true);
         // The other events are the opening of the accounts and, first of all, the currencies.
-        assertEquals(
-                told.size() + accounts.size() + otherEvents + 1, last, "events nobody was told of");
+        assertEquals(told.size() + accounts.size() + otherEvents + 1, last, "events nobody was told of");
         told.values().parallelStream().forEach(entry -> stands(http, entry));
         Map<String, Long> balances = new TreeMap<>();
         accounts.forEach(account -> balances.put(account, 0L));
@@ -123,12 +119,11 @@ final class GroupLoad implements AutoCloseable {
                 balances.merge(entry.to, entry.cents, Long::sum);
             }
         }
-        balances.forEach(
-                (account, cents) -> {
-                    Got got = http.get("/v1/accounts/" + account + "/balance").expect(200);
-                    BigDecimal posted = new BigDecimal(got.at("/posted"));
-                    assertEquals(cents, posted.movePointRight(2).longValueExact(), account);
-                });
+        balances.forEach((account, cents) -> {
+            Got got = http.get("/v1/accounts/" + account + "/balance").expect(200);
+            BigDecimal posted = new BigDecimal(got.at("/posted"));
+            assertEquals(cents, posted.movePointRight(2).longValueExact(), account);
+        });
     }
 
     /** Sends a new transfer and returns its position. */

@@ -29,15 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 class InstallIT {
     private static final Path CHECKS = Project.root().resolve("server/src/test/package");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void thePackagesOfThisBuildServe() throws Exception {
-        run(
-                "env",
-                "BUILT_TARGET=" + Program.target(),
-                Project.root().resolve("scripts/package"),
-                "out");
+        run("env", "BUILT_TARGET=" + Program.target(), Project.root().resolve("scripts/package"), "out");
         install(BuildInfo.OWN.toString());
     }
 
@@ -53,10 +50,7 @@ class InstallIT {
     private void install(String version) throws Exception {
         String java = System.getProperty("java.home");
         assertUsed(unpackAndUse("plain", ".tar", java), version, Path.of(java).toRealPath());
-        assertUsed(
-                unpackAndUse("whole", ".tar.gz", "/none"),
-                version,
-                directory.resolve("whole/runtime"));
+        assertUsed(unpackAndUse("whole", ".tar.gz", "/none"), version, directory.resolve("whole/runtime"));
         assertTheSbomListsEveryLibrary(directory.resolve("plain"));
 
         assumeTrue(run("id", "-u").equals("0"), "a Debian of its own needs root");
@@ -69,42 +63,20 @@ class InstallIT {
         run("cp", CHECKS.resolve("use"), CHECKS.resolve("in-debian"), "debian/tmp");
         run("cp", packaged(".deb"), "debian/tmp/windlass.deb");
         // All mounts and processes of the namespace end with it.
-        String printed =
-                run(
-                        "unshare",
-                        "--fork",
-                        "--pid",
-                        "--mount-proc",
-                        "--root=debian",
-                        "/tmp/in-debian");
+        String printed = run("unshare", "--fork", "--pid", "--mount-proc", "--root=debian", "/tmp/in-debian");
         assertUsed(printed, version, Path.of("/usr/lib/windlass/runtime"));
         run("chroot", debian, "dpkg", "--unpack", "/tmp/windlass.deb");
-        run(
-                "systemd-analyze",
-                "verify",
-                "--man=no",
-                "--recursive-errors=no",
-                "--root=" + debian,
-                "windlass.service");
+        run("systemd-analyze", "verify", "--man=no", "--recursive-errors=no", "--root=" + debian, "windlass.service");
     }
 
     private String unpackAndUse(String place, String ending, String javaHome) throws Exception {
         Files.createDirectory(directory.resolve(place));
         run("tar", "-xf", packaged(ending), "--strip-components=1", "-C", place);
-        return run(
-                "env",
-                "JAVA_HOME=" + javaHome,
-                CHECKS.resolve("use"),
-                directory.resolve(place + "/bin/windlass"));
+        return run("env", "JAVA_HOME=" + javaHome, CHECKS.resolve("use"), directory.resolve(place + "/bin/windlass"));
     }
 
     private static void assertUsed(String printed, String version, Path runtime) {
-        for (String text :
-                List.of(
-                        version,
-                        "java=" + runtime,
-                        "\nalice,USD,customer,",
-                        "snapshots_different=0")) {
+        for (String text : List.of(version, "java=" + runtime, "\nalice,USD,customer,", "snapshots_different=0")) {
             assertTrue(printed.contains(text), () -> text + " is not in " + printed);
         }
         assertEquals(
@@ -114,26 +86,20 @@ class InstallIT {
     }
 
     private static void assertTheSbomListsEveryLibrary(Path node) throws IOException {
-        JsonNode parts =
-                new ObjectMapper()
-                        .readTree(node.resolve("sbom.cdx.json").toFile())
-                        .path("components");
+        JsonNode parts = new ObjectMapper()
+                .readTree(node.resolve("sbom.cdx.json").toFile())
+                .path("components");
         String notices = Files.readString(node.resolve("THIRD-PARTY.txt"));
         try (Stream<Path> files = Files.list(node.resolve("lib"))) {
-            for (String jar :
-                    files.map(file -> file.getFileName().toString())
-                            .filter(name -> name.matches("(?!windlass).*\\.jar"))
-                            .toList()) {
-                JsonNode part =
-                        parts.valueStream()
-                                .filter(
-                                        one ->
-                                                jar.startsWith(
-                                                        one.path("name").asText()
-                                                                + "-"
-                                                                + one.path("version").asText()))
-                                .findFirst()
-                                .orElseThrow(() -> new AssertionError(jar + " is not in the SBOM"));
+            for (String jar : files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("(?!windlass).*\\.jar"))
+                    .toList()) {
+                JsonNode part = parts.valueStream()
+                        .filter(one -> jar.startsWith(one.path("name").asText()
+                                + "-"
+                                + one.path("version").asText()))
+                        .findFirst()
+                        .orElseThrow(() -> new AssertionError(jar + " is not in the SBOM"));
                 assertTrue(part.path("licenses").size() > 0, () -> jar + " has no licence");
                 assertTrue(notices.contains(":" + part.path("name").asText() + ":"), jar);
             }
@@ -142,7 +108,9 @@ class InstallIT {
 
     private Path packaged(String ending) throws IOException {
         try (Stream<Path> files = Files.list(directory.resolve("out"))) {
-            return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+            return files.filter(file -> file.toString().endsWith(ending))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
@@ -150,12 +118,7 @@ class InstallIT {
         ProcessBuilder builder =
                 new ProcessBuilder(Stream.of(command).map(String::valueOf).toList());
         builder.environment()
-                .putAll(
-                        Map.of(
-                                "WINDLASS_HTTP_PORT",
-                                Integer.toString(Launch.freePort()),
-                                "WINDLASS_BINARY_PORT",
-                                "0"));
+                .putAll(Map.of("WINDLASS_HTTP_PORT", Integer.toString(Launch.freePort()), "WINDLASS_BINARY_PORT", "0"));
         return Packaged.run(builder.directory(directory.toFile()));
     }
 }

@@ -32,15 +32,14 @@ class KafkaIT {
     private static final String MONEY = "money";
     private static final String SCORES = "/v1/leaderboards/chess/scores";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     @Tag("long")
     void everyScoreArrivesWhateverStopsMeanwhile() throws Exception {
-        try (Kafka kafka =
-                new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
-            Launch launch =
-                    Launch.on(directory.resolve("node")).with("kafka.servers=" + kafka.servers());
+        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
+            Launch launch = Launch.on(directory.resolve("node")).with("kafka.servers=" + kafka.servers());
             Map<String, Long> expected = new TreeMap<>();
             try (RunningServer node = launch.startReady()) {
                 node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
@@ -59,10 +58,9 @@ class KafkaIT {
                 play(node.client(), 41, 50, expected);
                 assertEquals(expected, heard(kafka, expected.size()));
                 // what had been noted before the kill did not come again
-                long first =
-                        kafka.read(TOPIC, expected.size()).stream()
-                                .filter(record -> record.key().equals("chess/u1"))
-                                .count();
+                long first = kafka.read(TOPIC, expected.size()).stream()
+                        .filter(record -> record.key().equals("chess/u1"))
+                        .count();
                 assertEquals(1, first);
             }
         }
@@ -70,15 +68,17 @@ class KafkaIT {
 
     @Test
     void eachAccountHearsOfItsMoneyInOrder() throws Exception {
-        try (Kafka kafka =
-                new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
-            Launch launch =
-                    Launch.on(directory.resolve("node"))
-                            .with("kafka.servers=" + kafka.servers())
-                            .with("wallet.topic=" + MONEY);
+        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
+            Launch launch = Launch.on(directory.resolve("node"))
+                    .with("kafka.servers=" + kafka.servers())
+                    .with("wallet.topic=" + MONEY);
             try (RunningServer node = launch.startReady()) {
-                node.client().put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-                node.client().put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+                node.client()
+                        .put("/v1/accounts/bank", Bodies.account("external"))
+                        .expect(201);
+                node.client()
+                        .put("/v1/accounts/alice", Bodies.account("customer"))
+                        .expect(201);
                 pay(node.client(), 1, 10);
                 assertEquals(balances(0, 10), heardBy("alice", kafka, 11));
                 kafka.kill();
@@ -95,15 +95,12 @@ class KafkaIT {
 
     @Test
     void locationsAndSamplesHaveTopicsOfTheirOwn() throws Exception {
-        try (Kafka kafka =
-                        new Kafka(
-                                directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
-                RunningServer node =
-                        Launch.on(directory.resolve("node"))
-                                .with("kafka.servers=" + kafka.servers())
-                                .with("metrics.kafka.topic=samples")
-                                .with("friends.history.topic=locations")
-                                .startReady()) {
+        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
+                RunningServer node = Launch.on(directory.resolve("node"))
+                        .with("kafka.servers=" + kafka.servers())
+                        .with("metrics.kafka.topic=samples")
+                        .with("friends.history.topic=locations")
+                        .startReady()) {
             kafka.write("samples", "load 7");
             assertEquals(7, MetricsIT.await(node.client(), "load"));
 
@@ -129,7 +126,9 @@ class KafkaIT {
             node.awaitError("Kafka is unreachable");
             node.client().post("/v1/leaderboards", "{\"id\":\"chess\"}").expect(201);
             play(node.client(), 1, 20, new TreeMap<>());
-            assertEquals(1, node.stderr().lines().filter(line -> line.contains("Kafka")).count());
+            assertEquals(
+                    1,
+                    node.stderr().lines().filter(line -> line.contains("Kafka")).count());
         }
     }
 
@@ -155,8 +154,7 @@ class KafkaIT {
             for (ConsumerRecord<String, String> record : kafka.read(MONEY, wanted)) {
                 JsonNode event = JSON.readTree(record.value());
                 long sequence = Long.parseLong(event.at("/position").asText().substring(2));
-                if (record.key().equals(account)
-                        && (byPosition.isEmpty() || sequence > byPosition.lastKey())) {
+                if (record.key().equals(account) && (byPosition.isEmpty() || sequence > byPosition.lastKey())) {
                     byPosition.put(sequence, balance(event, account));
                 }
             }

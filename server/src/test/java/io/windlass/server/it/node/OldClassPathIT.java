@@ -15,7 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of the first release find the libraries of the scripts' build in the old directory. */
 class OldClassPathIT {
-    @TempDir private Path root;
+    @TempDir
+    private Path root;
+
     private Path built;
     private Path old;
 
@@ -54,14 +56,11 @@ class OldClassPathIT {
     }
 
     private void keepOldPaths() throws IOException {
-        String script =
-                "set -euo pipefail; source scripts/common.sh; root=$0 target=target-run;"
-                        + " keep_old_paths";
-        Process process =
-                new ProcessBuilder("bash", "-c", script, root.toString())
-                        .directory(Project.root().toFile())
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+        String script = "set -euo pipefail; source scripts/common.sh; root=$0 target=target-run;" + " keep_old_paths";
+        Process process = new ProcessBuilder("bash", "-c", script, root.toString())
+                .directory(Project.root().toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         assertEquals(0, process.onExit().join().exitValue());
     }
 }

@@ -42,13 +42,14 @@ class OpenApiIT {
     private static final Pattern PARAMETER = Pattern.compile("\\{([^}]+)}");
 
     /** Numbers as fields take them. */
-    private static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
     private static JsonNode document;
@@ -92,12 +93,7 @@ class OpenApiIT {
     @Test
     void pathsBesideTheEndpointsAreDescribed() {
         JsonNode paths = document.at("/paths");
-        for (String path :
-                List.of(
-                        "/api/v1/query",
-                        "/api/v1/write",
-                        "/api/v2/silences",
-                        "/sandbox/checkout/{token}")) {
+        for (String path : List.of("/api/v1/query", "/api/v1/write", "/api/v2/silences", "/sandbox/checkout/{token}")) {
             assertTrue(paths.path(path).at("/post/summary").isTextual(), path);
         }
     }
@@ -105,16 +101,14 @@ class OpenApiIT {
     @Test
     void everyReferenceLeadsSomewhere() {
         int[] count = {0};
-        walk(
-                document,
-                node -> {
-                    if (node.has("$ref")) {
-                        String target = node.get("$ref").asText();
-                        count[0]++;
-                        assertTrue(target.startsWith("#/"), target);
-                        assertFalse(document.at(target.substring(1)).isMissingNode(), target);
-                    }
-                });
+        walk(document, node -> {
+            if (node.has("$ref")) {
+                String target = node.get("$ref").asText();
+                count[0]++;
+                assertTrue(target.startsWith("#/"), target);
+                assertFalse(document.at(target.substring(1)).isMissingNode(), target);
+            }
+        });
         assertTrue(count[0] > 50, "references: " + count[0]);
     }
 
@@ -127,7 +121,8 @@ class OpenApiIT {
                 bodyFields(batch.item()).forEach(field -> takes(field, example));
                 assertEquals(
                         "array",
-                        json.at("/schema/properties/" + batch.member() + "/type").asText());
+                        json.at("/schema/properties/" + batch.member() + "/type")
+                                .asText());
                 continue;
             }
             for (Field<?> field : endpoint.fields()) {
@@ -146,8 +141,7 @@ class OpenApiIT {
     @Test
     void everyAnswerIsDescribedWithAnExampleThatConforms() {
         for (Endpoint<?> endpoint : endpoints()) {
-            if (endpoint.verb() instanceof Verb.Watch<?>
-                    || endpoint.verb() instanceof Verb.Converse<?>) {
+            if (endpoint.verb() instanceof Verb.Watch<?> || endpoint.verb() instanceof Verb.Converse<?>) {
                 String events = "/responses/200/content/text~1event-stream/example";
                 assertTrue(operation(endpoint).at(events).asText().startsWith("data: {"));
                 continue;
@@ -247,7 +241,9 @@ class OpenApiIT {
     }
 
     private static List<? extends Endpoint<?>> endpoints() {
-        return Features.all().stream().flatMap(feature -> feature.endpoints().stream()).toList();
+        return Features.all().stream()
+                .flatMap(feature -> feature.endpoints().stream())
+                .toList();
     }
 
     private static List<Field<?>> bodyFields(Endpoint<?> endpoint) {

@@ -21,32 +21,31 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tar of {@code scripts/package} runs a node outside the project, wherever it is unpacked. */
 class PackageIT {
     /** Nothing that a person's shell has: no HOME, and what Kubernetes adds. */
-    private static final Map<String, String> VARIABLES =
-            Map.of(
-                    "PATH", "/usr/bin:/bin",
-                    "LC_ALL", "POSIX",
-                    "JAVA_TOOL_OPTIONS", "-Duser.language=ar",
-                    "WINDLASS_PORT", "tcp://10.0.0.1:8080",
-                    "WINDLASS_SERVICE_HOST", "10.0.0.1",
-                    "WINDLASS_DATA_DIR", "data");
+    private static final Map<String, String> VARIABLES = Map.of(
+            "PATH", "/usr/bin:/bin",
+            "LC_ALL", "POSIX",
+            "JAVA_TOOL_OPTIONS", "-Duser.language=ar",
+            "WINDLASS_PORT", "tcp://10.0.0.1:8080",
+            "WINDLASS_SERVICE_HOST", "10.0.0.1",
+            "WINDLASS_DATA_DIR", "data");
 
     /** A JRE has these and more, but no compiler and no tools. */
     private static final String MODULES = "java.se,jdk.management,jdk.unsupported";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** Makes a Java runtime without what only a JDK has. */
     private void makeRuntime() {
-        int code =
-                ToolProvider.findFirst("jlink")
-                        .orElseThrow()
-                        .run(
-                                System.out,
-                                System.err,
-                                "--add-modules",
-                                MODULES,
-                                "--output",
-                                directory.resolve("jre").toString());
+        int code = ToolProvider.findFirst("jlink")
+                .orElseThrow()
+                .run(
+                        System.out,
+                        System.err,
+                        "--add-modules",
+                        MODULES,
+                        "--output",
+                        directory.resolve("jre").toString());
         assertEquals(0, code, "jlink");
     }
 
@@ -82,11 +81,8 @@ class PackageIT {
 
     private void importAndDemo(Path script, Client http) throws Exception {
         String target = http.base().getAuthority();
-        Files.writeString(
-                directory.resolve("in.journal"), "2026-01-31 rent\n  alice  7.50 USD\n  bank\n");
-        Files.writeString(
-                directory.resolve("in.csv"),
-                "from;to;amount;currency;id\nalice;carol;2,50;USD;t-1\n");
+        Files.writeString(directory.resolve("in.journal"), "2026-01-31 rent\n  alice  7.50 USD\n  bank\n");
+        Files.writeString(directory.resolve("in.csv"), "from;to;amount;currency;id\nalice;carol;2,50;USD;t-1\n");
 
         run(script, "import", "--target", target, "in.journal");
         run(script, "demo", "--target", target, "in.csv");

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A clean stop and a new start change nothing, and a wrong start ends with its reason. */
 class RestartIT {
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aNewProcessGivesTheFirstAnswersByteForByte() throws IOException {
@@ -45,7 +46,8 @@ class RestartIT {
             Got refusedAgain = http.post(Bodies.TRANSFER_PATH, refused).expect(422);
             assertTrue(refusedAgain.isReplay());
             assertEquals(refusal.body(), refusedAgain.body());
-            assertEquals(account.body(), http.get("/v1/accounts/alice").expect(200).body());
+            assertEquals(
+                    account.body(), http.get("/v1/accounts/alice").expect(200).body());
             http.put("/v1/accounts/alice", Bodies.account("customer")).expect(200);
         }
     }

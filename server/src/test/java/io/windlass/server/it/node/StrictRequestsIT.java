@@ -35,16 +35,16 @@ class StrictRequestsIT {
     private static final int UUID_CHARS = 36;
 
     /** The numbers among the parameters whose description has no example. */
-    private static final Set<String> UNTYPED =
-            Set.of("limit", "seconds", "time", "start", "end", "step", "timeout");
+    private static final Set<String> UNTYPED = Set.of("limit", "seconds", "time", "start", "end", "step", "timeout");
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static JsonNode document;
 
     /** An endpoint with a JSON body; its path has the examples of its parameters. */
-    private record Operation(
-            String method, String path, String summary, JsonNode schema, JsonNode example) {
+    private record Operation(String method, String path, String summary, JsonNode schema, JsonNode example) {
         Got send(JsonNode body) {
             return server.client().send(method, path, "application/json", body.toString());
         }
@@ -70,10 +70,8 @@ class StrictRequestsIT {
             for (JsonNode body : misspelt(operation.schema, operation.example)) {
                 bodies++;
                 String answer = operation.send(body).body();
-                if (!answer.contains(MISSPELT)
-                        || !answer.matches("(?s).*(unknown|invalid)-field.*")) {
-                    ignored.add(
-                            operation.method + " " + operation.path + " " + body + ": " + answer);
+                if (!answer.contains(MISSPELT) || !answer.matches("(?s).*(unknown|invalid)-field.*")) {
+                    ignored.add(operation.method + " " + operation.path + " " + body + ": " + answer);
                 }
             }
         }
@@ -86,7 +84,8 @@ class StrictRequestsIT {
         Client http = server.client();
         String messages = "/v1/topics/purged/messages";
         http.put("/v1/topics/purged", "{}").expect(201);
-        http.post(messages, "{\"messages\":[{\"value\":\"a\"},{\"value\":\"b\"}]}").expect(200);
+        http.post(messages, "{\"messages\":[{\"value\":\"a\"},{\"value\":\"b\"}]}")
+                .expect(200);
 
         http.send("DELETE", messages, "application/json", "{\"partition\":0,\"before\":1}")
                 .expect(400)
@@ -102,9 +101,7 @@ class StrictRequestsIT {
         for (Operation put : operations()) {
             if (put.method.equals("PUT") && !put.summary.matches("(?i).*replace.*")) {
                 ObjectNode least = JsonNodeFactory.instance.objectNode();
-                put.schema
-                        .path("required")
-                        .forEach(name -> least.set(name.asText(), put.example.get(name.asText())));
+                put.schema.path("required").forEach(name -> least.set(name.asText(), put.example.get(name.asText())));
                 if (least.size() < put.example.size()) {
                     forgetful.addAll(forgotten(put, least));
                 }
@@ -121,20 +118,14 @@ class StrictRequestsIT {
             for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
                 for (JsonNode parameter : method.getValue().path("parameters")) {
                     String name = parameter.path("name").asText();
-                    String plain =
-                            parameter
-                                    .at("/schema/examples/0")
-                                    .asText(UNTYPED.contains(name) ? "20" : "");
+                    String plain = parameter.at("/schema/examples/0").asText(UNTYPED.contains(name) ? "20" : "");
                     if (parameter.path("in").asText().equals("query")
                             && !name.equals("cursor")
                             && plain.matches("-?[0-9][-0-9.,]*")
                             && !plain.matches("[0-9]+-.*")) {
                         numbers++;
-                        String target =
-                                filled(path.getKey(), method.getValue())
-                                        + query(method.getValue(), name);
-                        differing.addAll(
-                                differing(method.getKey().toUpperCase(Locale.ROOT), target, plain));
+                        String target = filled(path.getKey(), method.getValue()) + query(method.getValue(), name);
+                        differing.addAll(differing(method.getKey().toUpperCase(Locale.ROOT), target, plain));
                     }
                 }
             }
@@ -148,10 +139,9 @@ class StrictRequestsIT {
         Got expected = server.client().send(method, target + plain, "application/json", "");
         List<String> differing = new ArrayList<>();
         for (String notation : List.of("%.6E", "%.6e", "%.3f")) {
-            String written =
-                    Stream.of(plain.split(",", -1))
-                            .map(one -> String.format(Locale.ROOT, notation, new BigDecimal(one)))
-                            .collect(Collectors.joining(","));
+            String written = Stream.of(plain.split(",", -1))
+                    .map(one -> String.format(Locale.ROOT, notation, new BigDecimal(one)))
+                    .collect(Collectors.joining(","));
             Got got = server.client().send(method, target + written, "application/json", "");
             if (got.status() != expected.status()
                     || (got.status() == 400 && !got.body().equals(expected.body()))) {
@@ -168,11 +158,7 @@ class StrictRequestsIT {
             String name = one.path("name").asText();
             boolean isNeeded = one.path("required").asBoolean() || name.equals("path");
             if (isNeeded && one.path("in").asText().equals("query") && !name.equals(last)) {
-                query.add(
-                        name
-                                + "="
-                                + one.at("/schema/examples/0")
-                                        .asText(name.equals("path") ? "/v1" : "1"));
+                query.add(name + "=" + one.at("/schema/examples/0").asText(name.equals("path") ? "/v1" : "1"));
             }
         }
         return query.add(last + "=").toString();
@@ -188,11 +174,8 @@ class StrictRequestsIT {
                 JsonNode schema = resolved(member.getValue());
                 if (schema.has("items") && operation.example.has(member.getKey())) {
                     lists++;
-                    faults.addAll(
-                            faults(
-                                    operation,
-                                    member.getKey(),
-                                    schema.path("maxItems").asInt(1_000)));
+                    faults.addAll(faults(
+                            operation, member.getKey(), schema.path("maxItems").asInt(1_000)));
                 }
             }
         }
@@ -209,27 +192,24 @@ class StrictRequestsIT {
             items.add(item);
         }
         items.add(true);
-        int texts =
-                item.isObject() ? (int) item.valueStream().filter(JsonNode::isTextual).count() : 1;
+        int texts = item.isObject()
+                ? (int) item.valueStream().filter(JsonNode::isTextual).count()
+                : 1;
         String padding = " ".repeat(count * texts * UUID_CHARS);
-        Got got =
-                server.client()
-                        .send(operation.method, operation.path, "application/json", body + padding);
-        boolean isNamed =
-                got.status() == 200
-                        ? got.at("/results/" + (count - 1) + "/http_status").equals("400")
-                        : got.at("/errors/0/pointer").equals("/" + member + "/" + (count - 1));
+        Got got = server.client().send(operation.method, operation.path, "application/json", body + padding);
+        boolean isNamed = got.status() == 200
+                ? got.at("/results/" + (count - 1) + "/http_status").equals("400")
+                : got.at("/errors/0/pointer").equals("/" + member + "/" + (count - 1));
         return isNamed
                 ? List.of()
-                : List.of(
-                        operation.path
-                                + " "
-                                + member
-                                + ": "
-                                + got.status()
-                                + " "
-                                + got.at("/detail")
-                                + got.at("/errors/0/pointer"));
+                : List.of(operation.path
+                        + " "
+                        + member
+                        + ": "
+                        + got.status()
+                        + " "
+                        + got.at("/detail")
+                        + got.at("/errors/0/pointer"));
     }
 
     /** A PUT that creates for good refuses the second request, and so forgets nothing. */
@@ -242,11 +222,9 @@ class StrictRequestsIT {
         return put.example
                 .propertyStream()
                 .map(Map.Entry::getKey)
-                .filter(
-                        name ->
-                                after.status() < 300
-                                        && after.json().has(name)
-                                        && !after.json().get(name).equals(before.json().get(name)))
+                .filter(name -> after.status() < 300
+                        && after.json().has(name)
+                        && !after.json().get(name).equals(before.json().get(name)))
                 .map(name -> put.path + " forgets " + name)
                 .toList();
     }
@@ -259,15 +237,12 @@ class StrictRequestsIT {
         if (schema.has("items")) {
             for (JsonNode item : misspelt(schema.get("items"), value.path(0))) {
                 ArrayNode copy =
-                        value.isEmpty()
-                                ? JsonNodeFactory.instance.arrayNode().add(item)
-                                : value.deepCopy();
+                        value.isEmpty() ? JsonNodeFactory.instance.arrayNode().add(item) : value.deepCopy();
                 copy.set(0, item);
                 all.add(copy);
             }
         } else if (!schema.path("properties").isEmpty()) {
-            ObjectNode object =
-                    value.isObject() ? (ObjectNode) value : JsonNodeFactory.instance.objectNode();
+            ObjectNode object = value.isObject() ? (ObjectNode) value : JsonNodeFactory.instance.objectNode();
             all.add(object.deepCopy().put(MISSPELT, "1"));
             for (Map.Entry<String, JsonNode> member : schema.get("properties").properties()) {
                 misspelt(member.getValue(), object.path(member.getKey()))
@@ -288,13 +263,12 @@ class StrictRequestsIT {
                 JsonNode operation = method.getValue();
                 JsonNode json = operation.at("/requestBody/content/application~1json");
                 if (operation.has("x-windlass-number") && json.has("schema")) {
-                    all.add(
-                            new Operation(
-                                    method.getKey().toUpperCase(Locale.ROOT),
-                                    filled(path.getKey(), operation),
-                                    operation.path("summary").asText(),
-                                    resolved(json.get("schema")),
-                                    json.path("example")));
+                    all.add(new Operation(
+                            method.getKey().toUpperCase(Locale.ROOT),
+                            filled(path.getKey(), operation),
+                            operation.path("summary").asText(),
+                            resolved(json.get("schema")),
+                            json.path("example")));
                 }
             }
         }
@@ -304,10 +278,9 @@ class StrictRequestsIT {
     private static String filled(String template, JsonNode operation) {
         String path = template;
         for (JsonNode parameter : operation.path("parameters")) {
-            path =
-                    path.replace(
-                            "{" + parameter.path("name").asText() + "}",
-                            resolved(parameter.path("schema")).at("/examples/0").asText());
+            path = path.replace(
+                    "{" + parameter.path("name").asText() + "}",
+                    resolved(parameter.path("schema")).at("/examples/0").asText());
         }
         return path;
     }

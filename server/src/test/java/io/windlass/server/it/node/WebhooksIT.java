@@ -34,7 +34,9 @@ class WebhooksIT {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final AtomicInteger status = new AtomicInteger(200);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private HttpServer program;
 
     @BeforeEach
@@ -95,12 +97,14 @@ class WebhooksIT {
         String url = "http://127.0.0.1:" + program.getAddress().getPort() + "/hooks";
         try (RunningServer server = Launch.on(directory).startReady()) {
             Client http = server.client();
-            http.put("/v1/webhooks/w1", "{\"url\":\"" + url + "\",\"events\":[\"*\"]}").expect(201);
+            http.put("/v1/webhooks/w1", "{\"url\":\"" + url + "\",\"events\":[\"*\"]}")
+                    .expect(201);
             http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
             assertTrue(next().contains("account.opened"));
             http.put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
             assertTrue(next().contains("account.opened"));
-            http.post("/v1/transfers", Bodies.transfer("bank", "ann", "25.00", "t")).expect(200);
+            http.post("/v1/transfers", Bodies.transfer("bank", "ann", "25.00", "t"))
+                    .expect(200);
             assertTrue(next().contains("transfer.succeeded"));
             http.post("/v1/holds", Bodies.transfer("ann", "bank", "5.00", "h"));
             assertTrue(next().contains("hold.placed"));
@@ -110,7 +114,6 @@ class WebhooksIT {
     private static void awaitEnd(RunningServer server) {
         String path = "/v1/webhooks/w1/deliveries";
         Await.until(
-                () -> server.client().get(path).body(),
-                deliveries -> !deliveries.contains("\"status\":\"pending\""));
+                () -> server.client().get(path).body(), deliveries -> !deliveries.contains("\"status\":\"pending\""));
     }
 }

@@ -19,18 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** A buyer pays on the sandbox's page, once, whatever becomes of the node. */
 class PaymentIT {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     static Got await(Client client, String path, String pointer, String value) {
         return Await.until(() -> client.get(path), got -> got.at(pointer).equals(value));
     }
 
     static String open(Client client, String payment, String order) {
-        String body =
-                """
+        String body = """
                 {"payment_id":"%s","buyer":"u1","return_url":"http://127.0.0.1:9/thanks",
-                 "orders":[{"order_id":"%s","seller_id":"s1","amount":"30.00","currency":"USD"}]}"""
-                        .formatted(payment, order);
+                 "orders":[{"order_id":"%s","seller_id":"s1","amount":"30.00","currency":"USD"}]}\
+                """.formatted(payment, order);
         String first = client.post("/v1/payments", body).expect(201).at("/checkout_url");
         assertEquals(first, client.post("/v1/payments", body).expect(200).at("/checkout_url"));
         String keyed = body.replaceFirst("\"payment_id\":\"[^\"]*\",", "");
@@ -41,21 +41,15 @@ class PaymentIT {
     }
 
     private static Got pay(Client client, String page, String card) {
-        return client.send(
-                "POST", page, "application/x-www-form-urlencoded", "card_number=" + card);
+        return client.send("POST", page, "application/x-www-form-urlencoded", "card_number=" + card);
     }
 
     @Test
     void aPaymentGoesFromTheBuyerToTheSeller() throws Exception {
-        Launch launch =
-                Launch.on(directory)
-                        .with("groups.money.partitions=3")
-                        .with("reconciliation.time=00:00");
+        Launch launch = Launch.on(directory).with("groups.money.partitions=3").with("reconciliation.time=00:00");
         try (RunningServer server = launch.startReady()) {
             Client client = server.client();
-            client.put(
-                            "/v1/sellers/s1",
-                            "{\"name\":\"Books\",\"currency\":\"USD\",\"fee_percent\":\"2.5\"}")
+            client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\",\"fee_percent\":\"2.5\"}")
                     .expect(201);
             String page = open(client, "p-1", "o-1");
             assertTrue(client.get(page).expect(200).body().contains("<form method=\"post\">"));
@@ -76,41 +70,33 @@ class PaymentIT {
             await(client, "/v1/accounts/payments:fees:USD/balance", "/posted", "0.50");
             client.get("/v1/audit/trial-balance").has("/balanced", "true");
             client.get("/v1/accounts/payments:pending:s1/statement")
-                    .has(
-                            "/rows/2/description",
-                            "refund: order_id o-1, payment_id p-1, refund_id r-1");
+                    .has("/rows/2/description", "refund: order_id o-1, payment_id p-1, refund_id r-1");
             aRunFindsAForeignTransfer(client);
             aLargeFileIsReadInParts(client);
         }
     }
 
     private static void aLargeFileIsReadInParts(Client client) {
-        String file =
-                "reference,amount,note\n"
-                        + IntStream.range(0, 12_000)
-                                .mapToObj(i -> "x" + i + ",1.00,\"" + "note\n".repeat(20) + "\"\n")
-                                .collect(Collectors.joining());
+        String file = "reference,amount,note\n"
+                + IntStream.range(0, 12_000)
+                        .mapToObj(i -> "x" + i + ",1.00,\"" + "note\n".repeat(20) + "\"\n")
+                        .collect(Collectors.joining());
         client.send("POST", "/v1/reconciliations", "text/csv", file + "p-1,30.00")
                 .expect(201)
                 .has("/lines", "12001")
                 .has("/matched", "1");
-        assertTrue(
-                client.send("POST", "/v1/reconciliations", "text/csv", file + "p-1,30,00,x")
-                        .expect(400)
-                        .at("/detail")
-                        .startsWith("row 12002"));
+        assertTrue(client.send("POST", "/v1/reconciliations", "text/csv", file + "p-1,30,00,x")
+                .expect(400)
+                .at("/detail")
+                .startsWith("row 12002"));
     }
 
     private static void aRunFindsAForeignTransfer(Client client) {
         await(client, "/v1/reconciliations", "/reconciliations/0/stage", "finished")
                 .has("/reconciliations/0/mismatches", "0");
-        client.post(
-                        "/v1/transfers",
-                        Bodies.transfer(
-                                "payments:pending:s1", "payments:differences:USD", "1.00", "t-1"))
+        client.post("/v1/transfers", Bodies.transfer("payments:pending:s1", "payments:differences:USD", "1.00", "t-1"))
                 .expect(200);
-        String run =
-                client.post("/v1/reconciliations/run", "{}").expect(201).at("/reconciliation_id");
+        String run = client.post("/v1/reconciliations/run", "{}").expect(201).at("/reconciliation_id");
         await(client, "/v1/reconciliations", "/reconciliations/0/stage", "finished");
         client.get("/v1/reconciliations/" + run + "/mismatches")
                 .has("/0/reference", "payments:pending:s1")
@@ -118,13 +104,11 @@ class PaymentIT {
     }
 
     static String refund(String id, String amount) {
-        return "{\"refund_id\":\"%s\",\"order_id\":\"o-1\",\"amount\":\"%s\"}"
-                .formatted(id, amount);
+        return "{\"refund_id\":\"%s\",\"order_id\":\"o-1\",\"amount\":\"%s\"}".formatted(id, amount);
     }
 
     static String payout(String id, String amount) {
-        return "{\"payout_id\":\"%s\",\"seller_id\":\"s1\",\"amount\":\"%s\"}"
-                .formatted(id, amount);
+        return "{\"payout_id\":\"%s\",\"seller_id\":\"s1\",\"amount\":\"%s\"}".formatted(id, amount);
     }
 
     @Test
@@ -132,7 +116,8 @@ class PaymentIT {
         Launch launch = Launch.on(directory).with("sandbox.faults=twice,reordered");
         try (RunningServer server = launch.startReady()) {
             Client client = server.client();
-            client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}").expect(201);
+            client.put("/v1/sellers/s1", "{\"name\":\"Books\",\"currency\":\"USD\"}")
+                    .expect(201);
             pay(client, open(client, "p-1", "o-1"), "4000000000000077").expect(504);
             client.get("/v1/payments/p-1").has("/status", "UNKNOWN");
             pay(client, open(client, "p-2", "o-2"), "4242424242424242").expect(303);

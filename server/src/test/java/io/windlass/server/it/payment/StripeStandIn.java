@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 final class StripeStandIn implements AutoCloseable {
     static final String KEY = "sk_test_1";
 
-    private static final String MINIMAL =
-            """
+    private static final String MINIMAL = """
             {"resources":{
             "checkout.session":{"id":"cs_1","object":"checkout.session","status":"open",
               "payment_status":"unpaid","url":"https://checkout.example/cs_1"},
@@ -46,10 +45,9 @@ final class StripeStandIn implements AutoCloseable {
 
     StripeStandIn() throws IOException {
         String file = System.getProperty("windlass.stripe.fixtures", "");
-        objects =
-                new ObjectMapper()
-                        .readTree(file.isEmpty() ? MINIMAL : Files.readString(Path.of(file)))
-                        .get("resources");
+        objects = new ObjectMapper()
+                .readTree(file.isEmpty() ? MINIMAL : Files.readString(Path.of(file)))
+                .get("resources");
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::serve);
         server.start();
@@ -62,9 +60,7 @@ final class StripeStandIn implements AutoCloseable {
     /** The body of the webhook that says that p-1 is paid. */
     String paidEvent() {
         ObjectNode session = objects.get("checkout.session").deepCopy();
-        session.put("payment_status", "paid")
-                .put("status", "complete")
-                .put("payment_intent", "pi_1");
+        session.put("payment_status", "paid").put("status", "complete").put("payment_intent", "pi_1");
         session.putObject("metadata").put("tenant", "0").put("payment_id", "p-1");
         ObjectNode event = objects.get("event").deepCopy();
         event.put("type", "checkout.session.completed").putObject("data").set("object", session);
@@ -83,12 +79,11 @@ final class StripeStandIn implements AutoCloseable {
             ofNode.add(request);
             status = 500;
         }
-        String kind =
-                switch (path) {
-                    case "/v1/refunds" -> "refund";
-                    case "/v1/transfers" -> "transfer";
-                    default -> "checkout.session";
-                };
+        String kind = switch (path) {
+            case "/v1/refunds" -> "refund";
+            case "/v1/transfers" -> "transfer";
+            default -> "checkout.session";
+        };
         byte[] answer = objects.get(kind).toString().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(status, answer.length);
         exchange.getResponseBody().write(answer);

@@ -18,13 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Businesses are found where they are, whatever becomes of the nodes. */
 class PlacesIT {
-    private static final String SEARCH =
-            "/v1/search/nearby?latitude=48.2&longitude=16.3&radius=20000&limit=30";
-    private static final String IMPORTED =
-            "/v1/search/within?bbox=9,9,11,11&category=pizza&name=inn&open_now=true";
+    private static final String SEARCH = "/v1/search/nearby?latitude=48.2&longitude=16.3&radius=20000&limit=30";
+    private static final String IMPORTED = "/v1/search/within?bbox=9,9,11,11&category=pizza&name=inn&open_now=true";
     private static final int BUSINESSES = 60;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void severalPartitionsFindTheSameBeforeAndAfterAKill() throws Exception {
@@ -51,9 +50,7 @@ class PlacesIT {
             assertEquals(before, server.client().get(SEARCH).expect(200).body());
             server.client().get(IMPORTED).has("/total", "1100").has("/businesses/0/phone", "+1");
             assertEquals(before, server.client().get(SEARCH + "&index=geohash").body());
-            server.client()
-                    .get("/v1/businesses/b7")
-                    .problem(404, "business-not-found", "not-executed", "never");
+            server.client().get("/v1/businesses/b7").problem(404, "business-not-found", "not-executed", "never");
         }
     }
 
@@ -68,7 +65,8 @@ class PlacesIT {
             }
             int leader = cluster.leader();
             cluster.run("kill", Integer.toString(leader));
-            List<Integer> left = cluster.nodes().stream().filter(node -> node != leader).toList();
+            List<Integer> left =
+                    cluster.nodes().stream().filter(node -> node != leader).toList();
             assertEquals(expected, search(cluster, left.get(0)));
             cluster.client(left.get(1)).delete("/v1/businesses/b0").expect(200);
             String after = search(cluster, left.get(0));
@@ -79,11 +77,11 @@ class PlacesIT {
 
     /** Ends with the business deleted. */
     private static void onlyTheCurrentTagAllowsAnEdit(Client client, String path) {
-        String body =
-                "{\"name\":\"A\",\"latitude\":1,\"longitude\":1,\"hours\":\"%s\",\"phone\":\"1\"}";
+        String body = "{\"name\":\"A\",\"latitude\":1,\"longitude\":1,\"hours\":\"%s\",\"phone\":\"1\"}";
         String first = client.get(path).header("ETag");
-        String second =
-                client.put(ifMatch(path, first), body.formatted("24/7")).expect(200).header("ETag");
+        String second = client.put(ifMatch(path, first), body.formatted("24/7"))
+                .expect(200)
+                .header("ETag");
 
         assertEquals(second, client.get(path).header("ETag"));
         client.post(path, body.formatted("off"), "If-Match", first)
@@ -106,9 +104,8 @@ class PlacesIT {
         rows.add("i0,Other,10,10,,,");
         Path file = Files.write(Files.createTempFile(directory, "inns", ".csv"), rows);
 
-        VerbRun run =
-                VerbRun.of("import", "--target", client.base().getAuthority(), file.toString())
-                        .refused(1, "refused a part");
+        VerbRun run = VerbRun.of("import", "--target", client.base().getAuthority(), file.toString())
+                .refused(1, "refused a part");
 
         assertTrue(run.errors().startsWith("line 1102: shares the id i0 with line 2"), run::errors);
         client.startGet(IMPORTED, "Accept", "application/geo+json")
@@ -116,24 +113,22 @@ class PlacesIT {
                 .has("/type", "FeatureCollection")
                 .has("/features/1099/geometry/coordinates/0", "10")
                 .has("/features/1099/properties/categories/1", "pizza");
-        client.startGet(
-                        "/v1/search/nearest?latitude=9&longitude=10",
-                        "Accept",
-                        "application/geo+json")
+        client.startGet("/v1/search/nearest?latitude=9&longitude=10", "Accept", "application/geo+json")
                 .join()
                 .has("/features/0/id", "i0");
     }
 
     private static void add(Client client) {
         for (int i = 0; i < BUSINESSES; i++) {
-            String body =
-                    "{\"name\":\"Café %d\",\"latitude\":48.%d,\"longitude\":16.3}"
-                            .formatted(i, 200 + i);
+            String body = "{\"name\":\"Café %d\",\"latitude\":48.%d,\"longitude\":16.3}".formatted(i, 200 + i);
             client.put("/v1/businesses/b" + i, body).expect(201);
         }
     }
 
     private static String search(Cluster cluster, int node) throws IOException {
-        return cluster.client(node).get(SEARCH + "&consistency=strong").expect(200).body();
+        return cluster.client(node)
+                .get(SEARCH + "&consistency=strong")
+                .expect(200)
+                .body();
     }
 }

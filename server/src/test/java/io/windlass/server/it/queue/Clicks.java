@@ -14,8 +14,7 @@ final class Clicks {
 
     private static final String ORDERS_TOPIC = "/v1/topics/orders";
     private static final int CLICKS_PER_ORDER = 5;
-    private static final String CLICK =
-            "{\"messages\":[{\"value\":\"" + "x".repeat(200_000) + "\"}]}";
+    private static final String CLICK = "{\"messages\":[{\"value\":\"" + "x".repeat(200_000) + "\"}]}";
 
     /** The open file, the one before it, and the orders. */
     private static final long FREED_BYTES = 3 << 20;
@@ -27,9 +26,7 @@ final class Clicks {
         http.put(TOPIC, "{}").expect(201);
         http.put(ORDERS_TOPIC, "{}").expect(201);
         for (int i = 0; i < ORDERS; i++) {
-            http.post(
-                            ORDERS_TOPIC + "/messages",
-                            "{\"messages\":[{\"value\":\"order " + i + "\"}]}")
+            http.post(ORDERS_TOPIC + "/messages", "{\"messages\":[{\"value\":\"order " + i + "\"}]}")
                     .expect(200);
             for (int click = 0; click < CLICKS_PER_ORDER; click++) {
                 http.post(TOPIC + "/messages", CLICK).expect(200);
@@ -38,11 +35,8 @@ final class Clicks {
     }
 
     static void assertOrders(Client http) {
-        Got page =
-                Await.until(
-                                () -> http.get(ORDERS_TOPIC + "/partitions/0/messages"),
-                                got -> got.status() != 503)
-                        .expect(200);
+        Got page = Await.until(() -> http.get(ORDERS_TOPIC + "/partitions/0/messages"), got -> got.status() != 503)
+                .expect(200);
         for (int i = 0; i < ORDERS; i++) {
             page.has("/messages/" + i + "/value", "order " + i);
         }
@@ -50,9 +44,7 @@ final class Clicks {
 
     /** Waits until the disk has the space of the clicks back. */
     static void awaitFreed(Path data) {
-        Await.until(
-                () -> bytes(data.resolve("partitions/2001").toFile()),
-                bytes -> bytes < FREED_BYTES);
+        Await.until(() -> bytes(data.resolve("partitions/2001").toFile()), bytes -> bytes < FREED_BYTES);
     }
 
     private static long bytes(File file) {

@@ -41,11 +41,10 @@ class KafkaAdminIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         int port = Launch.freePort();
-        node =
-                Launch.on(directory)
-                        .with("queue.port=" + port)
-                        .with("groups.queue.partitions=3")
-                        .startReady();
+        node = Launch.on(directory)
+                .with("queue.port=" + port)
+                .with("groups.queue.partitions=3")
+                .startReady();
         admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port));
     }
 
@@ -57,16 +56,11 @@ class KafkaAdminIT {
 
     @Test
     void settingsAreChangedOneByOneAndShownWithTheirSource() throws Exception {
-        admin.createTopics(
-                        List.of(
-                                new NewTopic("tuned", 2, (short) 1)
-                                        .configs(Map.of("retention.ms", "90000"))))
+        admin.createTopics(List.of(new NewTopic("tuned", 2, (short) 1).configs(Map.of("retention.ms", "90000"))))
                 .all()
                 .get();
         var topic = new ConfigResource(ConfigResource.Type.TOPIC, "tuned");
-        var set =
-                new AlterConfigOp(
-                        new ConfigEntry("retention.bytes", "9"), AlterConfigOp.OpType.SET);
+        var set = new AlterConfigOp(new ConfigEntry("retention.bytes", "9"), AlterConfigOp.OpType.SET);
 
         admin.incrementalAlterConfigs(Map.of(topic, List.of(set))).all().get();
 
@@ -95,21 +89,19 @@ class KafkaAdminIT {
         assertRefused(
                 "min.insync.replicas can be at most 1",
                 admin.createTopics(
-                                List.of(
-                                        new NewTopic("safe", 1, (short) 1)
-                                                .configs(Map.of("min.insync.replicas", "2"))))
+                                List.of(new NewTopic("safe", 1, (short) 1).configs(Map.of("min.insync.replicas", "2"))))
                         .all());
     }
 
     @Test
     void aTopicIsDescribedAndDeletedByItsId() throws Exception {
-        var id =
-                admin.createTopics(List.of(new NewTopic("named", 1, (short) 1)))
-                        .topicId("named")
-                        .get();
+        var id = admin.createTopics(List.of(new NewTopic("named", 1, (short) 1)))
+                .topicId("named")
+                .get();
         var ids = TopicCollection.ofTopicIds(List.of(id));
 
-        assertEquals("named", admin.describeTopics(ids).allTopicIds().get().get(id).name());
+        assertEquals(
+                "named", admin.describeTopics(ids).allTopicIds().get().get(id).name());
         admin.deleteTopics(ids).all().get();
         node.client().put("/v1/topics/named", "{}").expect(201);
         assertRefused("UnknownTopicId", admin.deleteTopics(ids).all());
@@ -119,7 +111,9 @@ class KafkaAdminIT {
     void recordsAndOffsetsAreDeleted() throws Exception {
         var lane = new TopicPartition("cut", 0);
         node.client().put("/v1/topics/cut", "{}").expect(201);
-        node.client().post("/v1/topics/cut/messages", "{\"messages\":[{},{},{}]}").expect(200);
+        node.client()
+                .post("/v1/topics/cut/messages", "{\"messages\":[{},{},{}]}")
+                .expect(200);
         node.client()
                 .post("/v1/groups/cutters/poll", "{\"member\":\"m\",\"topics\":[\"cut\"]}")
                 .expect(200);
@@ -140,16 +134,15 @@ class KafkaAdminIT {
                         .get()
                         .get(lane)
                         .offset());
-        assertTrue(
-                admin.describeLogDirs(List.of(1))
-                                .allDescriptions()
-                                .get()
-                                .get(1)
-                                .get("queue")
-                                .replicaInfos()
-                                .get(lane)
-                                .size()
-                        > 0);
+        assertTrue(admin.describeLogDirs(List.of(1))
+                        .allDescriptions()
+                        .get()
+                        .get(1)
+                        .get("queue")
+                        .replicaInfos()
+                        .get(lane)
+                        .size()
+                > 0);
         assertRefused(
                 "GroupSubscribedToTopic",
                 admin.deleteConsumerGroupOffsets("cutters", Set.of(lane)).all());
@@ -157,30 +150,28 @@ class KafkaAdminIT {
         admin.deleteConsumerGroupOffsets("cutters", Set.of(lane)).all().get();
         assertEquals(
                 Map.of(),
-                admin.listConsumerGroupOffsets("cutters").partitionsToOffsetAndMetadata().get());
+                admin.listConsumerGroupOffsets("cutters")
+                        .partitionsToOffsetAndMetadata()
+                        .get());
     }
 
     @Test
     void theClusterHasAnIdAndNeitherAclsNorReassignments() throws Exception {
         assertTrue(admin.describeCluster().clusterId().get().matches("[0-9a-f]{16}"));
         assertTrue(admin.describeAcls(AclBindingFilter.ANY).values().get().isEmpty());
-        assertEquals(Map.of(), admin.listPartitionReassignments().reassignments().get());
+        assertEquals(
+                Map.of(), admin.listPartitionReassignments().reassignments().get());
     }
 
     @Test
     void aLongPollWhoseClientHasLeftTakesNothing() throws Exception {
         node.client().put("/v1/topics/jobs", "{}").expect(201);
-        String body =
-                "{\"member\":\"m\",\"topics\":[\"jobs\"],\"wait_ms\":20000,\"auto_ack\":true}";
-        try (Socket worker =
-                new Socket(InetAddress.getLoopbackAddress(), node.client().base().getPort())) {
-            String head =
-                    "POST /v1/groups/workers/poll HTTP/1.1\r\nHost: localhost\r\n"
-                            + "Content-Type: application/json\r\nContent-Length: ";
-            worker.getOutputStream()
-                    .write(
-                            (head + body.length() + "\r\n\r\n" + body)
-                                    .getBytes(StandardCharsets.UTF_8));
+        String body = "{\"member\":\"m\",\"topics\":[\"jobs\"],\"wait_ms\":20000,\"auto_ack\":true}";
+        try (Socket worker = new Socket(
+                InetAddress.getLoopbackAddress(), node.client().base().getPort())) {
+            String head = "POST /v1/groups/workers/poll HTTP/1.1\r\nHost: localhost\r\n"
+                    + "Content-Type: application/json\r\nContent-Length: ";
+            worker.getOutputStream().write((head + body.length() + "\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8));
             Await.until(() -> node.client().get("/v1/groups/workers").status() == 200);
             worker.shutdownOutput();
             assertEquals(-1, worker.getInputStream().read());

@@ -31,7 +31,8 @@ class KafkaClientsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final int MESSAGES = 500;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aGroupSharesPartitionsAndGoesOnWhereItWasAfterAKill() throws Exception {
@@ -42,7 +43,9 @@ class KafkaClientsIT {
             produce(port, 0);
             try (KafkaConsumer<String, String> first = consumer(port);
                     KafkaConsumer<String, String> second = consumer(port)) {
-                assertEquals(MESSAGES, read(List.of(first, second), MESSAGES, MESSAGES).size());
+                assertEquals(
+                        MESSAGES,
+                        read(List.of(first, second), MESSAGES, MESSAGES).size());
                 assertEquals(4, first.assignment().size() + second.assignment().size());
                 first.commitSync();
                 second.commitSync();
@@ -56,7 +59,9 @@ class KafkaClientsIT {
                 assertEquals(MESSAGES, after.size());
                 assertTrue(after.contains("message " + MESSAGES), after::toString);
                 Set<TopicPartition> lanes = third.assignment();
-                long end = third.endOffsets(lanes).values().stream().mapToLong(one -> one).sum();
+                long end = third.endOffsets(lanes).values().stream()
+                        .mapToLong(one -> one)
+                        .sum();
                 assertEquals(2 * MESSAGES, end);
             }
             server.client()
@@ -79,9 +84,7 @@ class KafkaClientsIT {
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, texts, texts)) {
             for (int i = first; i < first + MESSAGES; i++) {
-                sent.add(
-                        producer.send(
-                                new ProducerRecord<>("orders", "key" + i % 50, "message " + i)));
+                sent.add(producer.send(new ProducerRecord<>("orders", "key" + i % 50, "message " + i)));
             }
             for (Future<RecordMetadata> one : sent) {
                 one.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -108,19 +111,16 @@ class KafkaClientsIT {
      * Polls until the expected messages have come, every consumer has partitions, and all are read
      * to their ends. A reassigned partition is read again.
      */
-    private static Set<String> read(
-            List<KafkaConsumer<String, String>> consumers, int count, long ends) {
+    private static Set<String> read(List<KafkaConsumer<String, String>> consumers, int count, long ends) {
         Set<String> values = new TreeSet<>();
-        Await.until(
-                () -> {
-                    for (KafkaConsumer<String, String> consumer : consumers) {
-                        consumer.poll(Duration.ofMillis(100))
-                                .forEach(record -> values.add(record.value()));
-                    }
-                    return values.size() >= count
-                            && consumers.stream().noneMatch(one -> one.assignment().isEmpty())
-                            && consumers.stream().mapToLong(KafkaClientsIT::position).sum() >= ends;
-                });
+        Await.until(() -> {
+            for (KafkaConsumer<String, String> consumer : consumers) {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            }
+            return values.size() >= count
+                    && consumers.stream().noneMatch(one -> one.assignment().isEmpty())
+                    && consumers.stream().mapToLong(KafkaClientsIT::position).sum() >= ends;
+        });
         return values;
     }
 }

@@ -41,7 +41,8 @@ class KafkaClusterIT {
     private static final int KEYS = 10;
     private static final int ENOUGH = 300;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** The messages of each partition, by offset. */
     private final Map<Integer, TreeMap<Long, String>> found = new TreeMap<>();
@@ -70,9 +71,7 @@ class KafkaClusterIT {
                 // then every message is where its writer was told, once and in order
                 read(reader, load.acknowledged.size());
                 load.acknowledged.forEach(
-                        (value, at) ->
-                                assertEquals(
-                                        value, found.get(at.lane).get(at.offset), at::toString));
+                        (value, at) -> assertEquals(value, found.get(at.lane).get(at.offset), at::toString));
                 found.values().forEach(KafkaClusterIT::assertInOrder);
                 // and every node that is left tells how far the group has read
                 reader.commitSync();
@@ -89,18 +88,17 @@ class KafkaClusterIT {
     /** Waits until the metadata names each node as the leader of some of twelve topics. */
     private static void awaitThreeLeaders(Cluster cluster) throws Exception {
         List<String> names = IntStream.range(0, 12).mapToObj(i -> "topic" + i).toList();
-        try (Admin admin =
-                Admin.create(Map.of("bootstrap.servers", servers(cluster, cluster.nodes())))) {
-            admin.createTopics(
-                            names.stream().map(name -> new NewTopic(name, 1, (short) 3)).toList())
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers(cluster, cluster.nodes())))) {
+            admin.createTopics(names.stream()
+                            .map(name -> new NewTopic(name, 1, (short) 3))
+                            .toList())
                     .all()
                     .get();
             Await.until(
-                    () ->
-                            admin.describeTopics(names).allTopicNames().get().values().stream()
-                                    .map(topic -> topic.partitions().get(0).leader())
-                                    .distinct()
-                                    .toList(),
+                    () -> admin.describeTopics(names).allTopicNames().get().values().stream()
+                            .map(topic -> topic.partitions().get(0).leader())
+                            .distinct()
+                            .toList(),
                     leaders -> leaders.size() >= 3);
         }
     }
@@ -123,7 +121,9 @@ class KafkaClusterIT {
 
     private static long committed(Cluster cluster, int node, Set<TopicPartition> lanes) {
         try (KafkaConsumer<String, String> other = consumer(cluster, List.of(node))) {
-            return other.committed(lanes).values().stream().mapToLong(one -> one.offset()).sum();
+            return other.committed(lanes).values().stream()
+                    .mapToLong(one -> one.offset())
+                    .sum();
         }
     }
 
@@ -132,12 +132,8 @@ class KafkaClusterIT {
         Await.until(
                 () -> {
                     reader.poll(Duration.ofMillis(100))
-                            .forEach(
-                                    one ->
-                                            found.computeIfAbsent(
-                                                            one.partition(),
-                                                            none -> new TreeMap<>())
-                                                    .put(one.offset(), one.value()));
+                            .forEach(one -> found.computeIfAbsent(one.partition(), none -> new TreeMap<>())
+                                    .put(one.offset(), one.value()));
                     return found.values().stream().mapToInt(Map::size).sum();
                 },
                 messages -> messages >= count);
@@ -176,8 +172,7 @@ class KafkaClusterIT {
         public void run() {
             StringSerializer texts = new StringSerializer();
             Map<String, Object> settings = Map.of("bootstrap.servers", servers);
-            try (KafkaProducer<String, String> producer =
-                    new KafkaProducer<>(settings, texts, texts)) {
+            try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, texts, texts)) {
                 for (int i = 0; !hasEnded; i++) {
                     for (int key = 0; key < KEYS; key++) {
                         room.acquireUninterruptibly();
@@ -189,16 +184,13 @@ class KafkaClusterIT {
 
         private void send(KafkaProducer<String, String> producer, String key, int number) {
             String value = key + " " + number;
-            sent.add(
-                    producer.send(
-                            new ProducerRecord<>("orders", key, value),
-                            (at, failure) -> {
-                                room.release();
-                                if (failure == null) {
-                                    acknowledged.put(value, new At(at.partition(), at.offset()));
-                                    (killed ? after : before).countDown();
-                                }
-                            }));
+            sent.add(producer.send(new ProducerRecord<>("orders", key, value), (at, failure) -> {
+                room.release();
+                if (failure == null) {
+                    acknowledged.put(value, new At(at.partition(), at.offset()));
+                    (killed ? after : before).countDown();
+                }
+            }));
         }
 
         /** Ends when all messages have been acknowledged. */

@@ -46,11 +46,10 @@ class KafkaConformanceIT {
         int port = Launch.freePort();
         directory = temporary;
         servers = "127.0.0.1:" + port;
-        launch =
-                Launch.on(directory.resolve("data"))
-                        .with("queue.port=" + port)
-                        .with("queue.advertised=localhost:" + port)
-                        .with("groups.queue.partitions=3");
+        launch = Launch.on(directory.resolve("data"))
+                .with("queue.port=" + port)
+                .with("queue.advertised=localhost:" + port)
+                .with("groups.queue.partitions=3");
         node = launch.startReady();
     }
 
@@ -60,15 +59,7 @@ class KafkaConformanceIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "kcat-snappy",
-                "kcat-lz4",
-                "kcat-zstd",
-                "kafkajs-2.2.4",
-                "java-2.1.1",
-                "java-4.1.0"
-            })
+    @ValueSource(strings = {"kcat-snappy", "kcat-lz4", "kcat-zstd", "kafkajs-2.2.4", "java-2.1.1", "java-4.1.0"})
     void aClientSendsAndReadsInAGroupThatHttpShares(String client) throws Exception {
         List<Integer> numbers = IntStream.rangeClosed(1, 100).boxed().toList();
         node.client().put("/v1/topics/" + client, "{\"partitions\":3}").expect(201);
@@ -79,20 +70,19 @@ class KafkaConformanceIT {
                 List.of("0", "0", "0"),
                 node.client().get("/v1/groups/" + client).json().findValuesAsText("lag"));
         assertEquals(
-                numbers,
-                sorted(poll("http-" + client, List.of(client)).json().findValuesAsText("value")));
+                numbers, sorted(poll("http-" + client, List.of(client)).json().findValuesAsText("value")));
     }
 
     @Test
     void aFetchDoesNotWaitForLogsWithoutMessages() throws Exception {
         List<String> topics = create("fetch", 6, 1);
         node.client().post("/v1/topics/fetch0/messages", "{\"messages\":[{}]}").expect(200);
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", servers, "fetch.max.wait.ms", 29_000);
+        Map<String, Object> settings = Map.of("bootstrap.servers", servers, "fetch.max.wait.ms", 29_000);
         var texts = new StringDeserializer();
         var consumer = new KafkaConsumer<>(settings, texts, texts);
         try {
-            consumer.assign(topics.stream().map(topic -> new TopicPartition(topic, 0)).toList());
+            consumer.assign(
+                    topics.stream().map(topic -> new TopicPartition(topic, 0)).toList());
             consumer.assignment().forEach(lane -> consumer.seek(lane, 0));
 
             assertEquals(1, consumer.poll(Duration.ofSeconds(20)).count());
@@ -112,17 +102,15 @@ class KafkaConformanceIT {
                     .expect(200);
         }
         // when a consumer, which still holds a batch of that partition, asks only for the other
-        Map<String, Object> settings =
-                Map.of(
-                        "bootstrap.servers", servers,
-                        "fetch.max.wait.ms", 29_000,
-                        "max.partition.fetch.bytes", 1,
-                        "max.poll.records", 1);
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", servers,
+                "fetch.max.wait.ms", 29_000,
+                "max.partition.fetch.bytes", 1,
+                "max.poll.records", 1);
         var texts = new StringDeserializer();
         var consumer = new KafkaConsumer<>(settings, texts, texts);
         try {
-            consumer.assign(
-                    List.of(new TopicPartition("uneven0", 0), new TopicPartition("uneven0", 1)));
+            consumer.assign(List.of(new TopicPartition("uneven0", 0), new TopicPartition("uneven0", 1)));
             consumer.assignment().forEach(lane -> consumer.seek(lane, 0));
             // then
             for (int offset = 0; offset < 15; offset++) {
@@ -147,11 +135,8 @@ class KafkaConformanceIT {
     @Test
     void unlimitedRetentionIsKeptAndRecompressionIsRefused() throws Exception {
         try (Admin admin = admin()) {
-            NewTopic kept =
-                    new NewTopic("kept", 1, (short) 1).configs(Map.of("retention.ms", "-1"));
-            NewTopic packed =
-                    new NewTopic("packed", 1, (short) 1)
-                            .configs(Map.of("compression.type", "gzip"));
+            NewTopic kept = new NewTopic("kept", 1, (short) 1).configs(Map.of("retention.ms", "-1"));
+            NewTopic packed = new NewTopic("packed", 1, (short) 1).configs(Map.of("compression.type", "gzip"));
             var results = admin.createTopics(List.of(kept, packed)).values();
 
             results.get("kept").get();
@@ -186,12 +171,12 @@ class KafkaConformanceIT {
     private static List<String> roundTrip(String client) throws Exception {
         Path output = directory.resolve("output");
         Path errors = directory.resolve("errors");
-        String script = Project.root().resolve("server/src/test/kafka/round-trip").toString();
-        Process process =
-                new ProcessBuilder("timeout", "180", script, client, servers, client)
-                        .redirectOutput(output.toFile())
-                        .redirectError(errors.toFile())
-                        .start();
+        String script =
+                Project.root().resolve("server/src/test/kafka/round-trip").toString();
+        Process process = new ProcessBuilder("timeout", "180", script, client, servers, client)
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile())
+                .start();
         int status = process.waitFor();
         assertEquals(0, status, Files.readString(errors));
         return Files.readAllLines(output);
@@ -208,18 +193,16 @@ class KafkaConformanceIT {
     private static List<String> create(String prefix, int count, int partitions) throws Exception {
         List<String> names = IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
         try (Admin admin = admin()) {
-            admin.createTopics(
-                            names.stream()
-                                    .map(name -> new NewTopic(name, partitions, (short) 1))
-                                    .toList())
+            admin.createTopics(names.stream()
+                            .map(name -> new NewTopic(name, partitions, (short) 1))
+                            .toList())
                     .all()
                     .get();
         }
         return names;
     }
 
-    private static void send(String acks, List<ProducerRecord<String, String>> records)
-            throws Exception {
+    private static void send(String acks, List<ProducerRecord<String, String>> records) throws Exception {
         var texts = new StringSerializer();
         Map<String, Object> settings = Map.of("bootstrap.servers", servers, "acks", acks);
         try (var producer = new KafkaProducer<>(settings, texts, texts)) {
@@ -230,10 +213,7 @@ class KafkaConformanceIT {
     }
 
     private static Got poll(String group, List<String> topics) {
-        String body =
-                "{\"member\":\"m\",\"limit\":1000,\"topics\":[\""
-                        + String.join("\",\"", topics)
-                        + "\"]}";
+        String body = "{\"member\":\"m\",\"limit\":1000,\"topics\":[\"" + String.join("\",\"", topics) + "\"]}";
         return node.client().post("/v1/groups/" + group + "/poll", body).expect(200);
     }
 }

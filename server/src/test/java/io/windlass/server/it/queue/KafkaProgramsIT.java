@@ -46,7 +46,8 @@ class KafkaProgramsIT {
     private static final Path FILES = Project.root().resolve("server/src/test/kafka");
     private static final int WORDS = 20;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final List<Process> programs = new ArrayList<>();
 
@@ -65,10 +66,9 @@ class KafkaProgramsIT {
             cluster.run("start");
             cluster.client(1).put("/v1/topics/lines", "{\"partitions\":3}").expect(201);
             cluster.client(1).put("/v1/topics/counts", "{\"partitions\":3}").expect(201);
-            String servers =
-                    cluster.nodes().stream()
-                            .map(node -> "127.0.0.1:" + (cluster.base() + 399 + node))
-                            .collect(Collectors.joining(","));
+            String servers = cluster.nodes().stream()
+                    .map(node -> "127.0.0.1:" + (cluster.base() + 399 + node))
+                    .collect(Collectors.joining(","));
             Process first = countWords(servers, "first");
             try (var producer = producer(servers);
                     var counts = consumer(servers, "counts")) {
@@ -84,9 +84,7 @@ class KafkaProgramsIT {
                 counting.feedUntil(counting.lines + 50);
 
                 Await.until(counting::lowest, lowest -> lowest >= counting.lines);
-                assertEquals(
-                        Collections.nCopies(WORDS, counting.lines),
-                        List.copyOf(counting.newest.values()));
+                assertEquals(Collections.nCopies(WORDS, counting.lines), List.copyOf(counting.newest.values()));
             }
         }
     }
@@ -105,17 +103,13 @@ class KafkaProgramsIT {
 
         /** Keeps the program busy until it has counted so many lines. */
         void feedUntil(int wanted) {
-            String line =
-                    IntStream.range(0, WORDS)
-                            .mapToObj(i -> "w" + i)
-                            .collect(Collectors.joining(" "));
-            Await.until(
-                    () -> {
-                        for (int i = 0; i < 5; i++) {
-                            send(producer, new ProducerRecord<>("lines", "line" + lines++, line));
-                        }
-                        return lowest() >= wanted;
-                    });
+            String line = IntStream.range(0, WORDS).mapToObj(i -> "w" + i).collect(Collectors.joining(" "));
+            Await.until(() -> {
+                for (int i = 0; i < 5; i++) {
+                    send(producer, new ProducerRecord<>("lines", "line" + lines++, line));
+                }
+                return lowest() >= wanted;
+            });
         }
 
         int lowest() {
@@ -141,10 +135,7 @@ class KafkaProgramsIT {
         int rest = Launch.freePort();
         Path source = Files.writeString(directory.resolve("source.txt"), "one\ntwo\n");
         Path sink = Files.createFile(directory.resolve("sink.txt"));
-        Path settings =
-                Files.writeString(
-                        directory.resolve("connect.properties"),
-                        """
+        Path settings = Files.writeString(directory.resolve("connect.properties"), """
                 bootstrap.servers=127.0.0.1:%d
                 listeners=http://127.0.0.1:%d
                 group.id=connect
@@ -159,13 +150,11 @@ class KafkaProgramsIT {
                 exactly.once.source.support=enabled
                 consumer.isolation.level=read_committed
                 plugin.discovery=service_load
-                """
-                                .formatted(port, rest));
+                """.formatted(port, rest));
         try (RunningServer node =
                 Launch.on(directory.resolve("data")).with("queue.port=" + port).startReady()) {
             node.client().put("/v1/topics/lines", "{}").expect(201);
-            Process worker =
-                    run("org.apache.kafka.connect.cli.ConnectDistributed", settings.toString());
+            Process worker = run("org.apache.kafka.connect.cli.ConnectDistributed", settings.toString());
             addConnector(rest, "FileStreamSource", source, "topic");
             addConnector(rest, "FileStreamSink", sink, "topics");
             Await.until(() -> Files.readString(sink), "one\ntwo\n"::equals);
@@ -176,65 +165,45 @@ class KafkaProgramsIT {
             run("org.apache.kafka.connect.cli.ConnectDistributed", settings.toString());
 
             assertEquals(
-                    "one\ntwo\nthree\n",
-                    Await.until(() -> Files.readString(sink), text -> text.endsWith("three\n")));
+                    "one\ntwo\nthree\n", Await.until(() -> Files.readString(sink), text -> text.endsWith("three\n")));
         }
     }
 
     private static void addConnector(int port, String type, Path file, String topicSetting) {
         String config =
-                "{\"connector.class\":\"%s\",\"file\":\"%s\",\"%s\":\"lines\"}"
-                        .formatted(type, file, topicSetting);
-        HttpRequest put =
-                HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://127.0.0.1:"
-                                                + port
-                                                + "/connectors/"
-                                                + type
-                                                + "/config"))
-                        .header("Content-Type", "application/json")
-                        .PUT(HttpRequest.BodyPublishers.ofString(config))
-                        .build();
-        HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        Await.until(
-                () -> {
-                    try {
-                        return http.send(put, HttpResponse.BodyHandlers.discarding()).statusCode()
-                                < 300;
-                    } catch (ConnectException starting) {
-                        return false;
-                    }
-                });
+                "{\"connector.class\":\"%s\",\"file\":\"%s\",\"%s\":\"lines\"}".formatted(type, file, topicSetting);
+        HttpRequest put = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + port + "/connectors/" + type + "/config"))
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(config))
+                .build();
+        HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Await.until(() -> {
+            try {
+                return http.send(put, HttpResponse.BodyHandlers.discarding()).statusCode() < 300;
+            } catch (ConnectException starting) {
+                return false;
+            }
+        });
     }
 
     @Test
     void mirrorMakerMovesATopicAndItsGroupInAsTheManualSays() throws Exception {
         int port = Launch.freePort();
         TopicPartition lane = new TopicPartition("orders", 1);
-        try (Kafka kafka =
-                        new Kafka(
-                                directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
-                RunningServer node =
-                        Launch.on(directory.resolve("data"))
-                                .with("queue.port=" + port)
-                                .startReady();
+        try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
+                RunningServer node = Launch.on(directory.resolve("data"))
+                        .with("queue.port=" + port)
+                        .startReady();
                 Admin old = Admin.create(Map.of("bootstrap.servers", kafka.servers()));
                 Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port))) {
-            old.createTopics(
-                            List.of(
-                                    new NewTopic("orders", 2, (short) 1)
-                                            .configs(Map.of("cleanup.policy", "compact"))))
+            old.createTopics(List.of(new NewTopic("orders", 2, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
                     .all()
                     .get();
             try (var producer = producer(kafka.servers())) {
                 IntStream.range(0, 100)
-                        .forEach(
-                                i ->
-                                        send(
-                                                producer,
-                                                new ProducerRecord<>(
-                                                        "orders", 1, "k" + i, "v" + i)));
+                        .forEach(i -> send(producer, new ProducerRecord<>("orders", 1, "k" + i, "v" + i)));
             }
             old.alterConsumerGroupOffsets("billing", Map.of(lane, new OffsetAndMetadata(100)))
                     .all()
@@ -242,10 +211,9 @@ class KafkaProgramsIT {
 
             Process mirror = mirror(kafka.servers(), "127.0.0.1:" + port);
             Await.until(
-                    () ->
-                            admin.listConsumerGroupOffsets("billing")
-                                    .partitionsToOffsetAndMetadata()
-                                    .get(),
+                    () -> admin.listConsumerGroupOffsets("billing")
+                            .partitionsToOffsetAndMetadata()
+                            .get(),
                     found -> found.containsKey(lane) && found.get(lane).offset() == 100);
             mirror.destroyForcibly().onExit().join();
 
@@ -255,58 +223,46 @@ class KafkaProgramsIT {
                             .get("/v1/topics/orders/partitions/1/messages")
                             .json()
                             .findValuesAsText("value"));
-            assertTrue(
-                    node.client().get("/v1/topics/orders").json().toString().contains("compact"));
+            assertTrue(node.client().get("/v1/topics/orders").json().toString().contains("compact"));
             node.client()
-                    .post(
-                            "/v1/topics/orders/messages",
-                            "{\"messages\":[{\"key\":\"new\",\"partition\":1}]}")
+                    .post("/v1/topics/orders/messages", "{\"messages\":[{\"key\":\"new\",\"partition\":1}]}")
                     .expect(200);
             try (var billing = consumer("127.0.0.1:" + port, "billing")) {
                 billing.subscribe(List.of("orders"));
-                assertEquals("new", billing.poll(Duration.ofMinutes(1)).iterator().next().key());
+                assertEquals(
+                        "new",
+                        billing.poll(Duration.ofMinutes(1)).iterator().next().key());
             }
         }
     }
 
     private Process mirror(String from, String to) throws IOException {
         Path page = Project.root().resolve("server/src/main/resources/manual/move-from-kafka.md");
-        String settings =
-                Files.readString(page)
-                        .split("```properties\n", 2)[1]
-                        .split("```", 2)[0]
-                        .replace("kafka-1:9092", from)
-                        .replace("windlass-1:9092", to)
-                        .replace("factor = 3", "factor = 1");
-        Path file =
-                Files.writeString(
-                        directory.resolve("mirror.properties"),
-                        settings + "plugin.discovery = service_load\n");
-        return run(
-                "org.apache.kafka.connect.mirror.MirrorMaker",
-                file.toString(),
-                "--clusters",
-                "windlass");
+        String settings = Files.readString(page)
+                .split("```properties\n", 2)[1]
+                .split("```", 2)[0]
+                .replace("kafka-1:9092", from)
+                .replace("windlass-1:9092", to)
+                .replace("factor = 3", "factor = 1");
+        Path file = Files.writeString(
+                directory.resolve("mirror.properties"), settings + "plugin.discovery = service_load\n");
+        return run("org.apache.kafka.connect.mirror.MirrorMaker", file.toString(), "--clusters", "windlass");
     }
 
     private Process run(String... arguments) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(FILES.resolve("program").toString());
         builder.command().addAll(List.of(arguments));
-        Process process =
-                builder.redirectErrorStream(true)
-                        .redirectOutput(
-                                ProcessBuilder.Redirect.appendTo(
-                                        directory.resolve("programs.log").toFile()))
-                        .start();
+        Process process = builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("programs.log").toFile()))
+                .start();
         programs.add(process);
         return process;
     }
 
     private static KafkaProducer<String, String> producer(String servers) {
         return new KafkaProducer<>(
-                Map.of("bootstrap.servers", servers),
-                new StringSerializer(),
-                new StringSerializer());
+                Map.of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer());
     }
 
     private static KafkaConsumer<String, String> consumer(String servers, String group) {
@@ -325,8 +281,7 @@ class KafkaProgramsIT {
     }
 
     /** A failure shows when the message is missed. */
-    private static void send(
-            KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
+    private static void send(KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
         var unused = producer.send(message);
     }
 }

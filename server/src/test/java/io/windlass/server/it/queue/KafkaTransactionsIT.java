@@ -44,12 +44,11 @@ class KafkaTransactionsIT {
         int port = Launch.freePort();
         directory = temporary;
         servers = "127.0.0.1:" + port;
-        node =
-                Launch.on(directory.resolve("data"))
-                        .with("queue.port=" + port)
-                        .with("groups.queue.partitions=3")
-                        .with("log.segment.bytes=1048576")
-                        .startReady();
+        node = Launch.on(directory.resolve("data"))
+                .with("queue.port=" + port)
+                .with("groups.queue.partitions=3")
+                .with("log.segment.bytes=1048576")
+                .startReady();
         admin = Admin.create(Map.of("bootstrap.servers", servers));
     }
 
@@ -62,7 +61,9 @@ class KafkaTransactionsIT {
     @Test
     void onlyCommittedMessagesAndOffsetsCount() throws Exception {
         List<String> topics = List.of("t1", "t2", "t3", "t4", "t5");
-        admin.createTopics(topics.stream().map(name -> new NewTopic(name, 1, (short) 1)).toList())
+        admin.createTopics(topics.stream()
+                        .map(name -> new NewTopic(name, 1, (short) 1))
+                        .toList())
                 .all()
                 .get();
         TopicPartition first = new TopicPartition("t1", 0);
@@ -74,8 +75,7 @@ class KafkaTransactionsIT {
                 producer.beginTransaction();
                 topics.forEach(topic -> send(producer, new ProducerRecord<>(topic, "k", value)));
                 producer.sendOffsetsToTransaction(
-                        Map.of(first, new OffsetAndMetadata(value.length())),
-                        new ConsumerGroupMetadata("shop"));
+                        Map.of(first, new OffsetAndMetadata(value.length())), new ConsumerGroupMetadata("shop"));
                 producer.flush();
                 if (value.equals("aborted")) {
                     producer.abortTransaction();
@@ -92,13 +92,11 @@ class KafkaTransactionsIT {
                                 .json()
                                 .findValuesAsText("value"));
             }
-            assertEquals(
-                    List.of("0 k=aborted", "2 k=committed", "4 k=open"),
-                    read("t1", "read_uncommitted"));
-            assertThrows(
-                    TimeoutException.class,
-                    () -> reader.committed(Set.of(first), Duration.ofMillis(500)));
-            var described = admin.describeTransactions(List.of("shop")).description("shop").get();
+            assertEquals(List.of("0 k=aborted", "2 k=committed", "4 k=open"), read("t1", "read_uncommitted"));
+            assertThrows(TimeoutException.class, () -> reader.committed(Set.of(first), Duration.ofMillis(500)));
+            var described = admin.describeTransactions(List.of("shop"))
+                    .description("shop")
+                    .get();
             assertEquals(TransactionState.ONGOING, described.state());
             assertEquals(topics.size(), described.topicPartitions().size());
             assertEquals(
@@ -114,23 +112,24 @@ class KafkaTransactionsIT {
             successor.initTransactions();
 
             assertThrows(ProducerFencedException.class, producer::commitTransaction);
-            assertEquals("committed".length(), reader.committed(Set.of(first)).get(first).offset());
+            assertEquals(
+                    "committed".length(),
+                    reader.committed(Set.of(first)).get(first).offset());
             assertEquals(6, reader.endOffsets(Set.of(first)).get(first));
         }
     }
 
     @Test
     void compactionKeepsTheNewestValuesInEveryCodecAndGivesTheDiskBack() throws Exception {
-        Map<String, String> config =
-                Map.of(
-                        "cleanup.policy",
-                        "compact",
-                        "segment.ms",
-                        "100",
-                        "min.cleanable.dirty.ratio",
-                        "0",
-                        "delete.retention.ms",
-                        "0");
+        Map<String, String> config = Map.of(
+                "cleanup.policy",
+                "compact",
+                "segment.ms",
+                "100",
+                "min.cleanable.dirty.ratio",
+                "0",
+                "delete.retention.ms",
+                "0");
         admin.createTopics(List.of(new NewTopic("state", 1, (short) 1).configs(config)))
                 .all()
                 .get();
@@ -143,31 +142,23 @@ class KafkaTransactionsIT {
         for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
             try (var producer = producer("compression.type", codec)) {
                 send(producer, new ProducerRecord<>("state", codec, "old"));
-                IntStream.range(0, 3)
-                        .forEach(
-                                i ->
-                                        send(
-                                                producer,
-                                                new ProducerRecord<>("state", "big" + i, null)));
+                IntStream.range(0, 3).forEach(i -> send(producer, new ProducerRecord<>("state", "big" + i, null)));
                 var sent = producer.send(new ProducerRecord<>("state", codec, "new"));
                 producer.flush();
                 expected.add(sent.get().offset() + " " + codec + "=new");
             }
         }
         node.client()
-                .post(
-                        "/v1/topics/state/messages",
-                        "{\"messages\":[{\"key\":\"last\",\"value\":\"1\"}]}")
+                .post("/v1/topics/state/messages", "{\"messages\":[{\"key\":\"last\",\"value\":\"1\"}]}")
                 .expect(200);
         expected.add("325 last=1");
 
         Await.until(
-                () ->
-                        node.client()
-                                .get("/v1/topics/state/partitions")
-                                .json()
-                                .at("/partitions/0/bytes")
-                                .asLong(),
+                () -> node.client()
+                        .get("/v1/topics/state/partitions")
+                        .json()
+                        .at("/partitions/0/bytes")
+                        .asLong(),
                 bytes -> bytes < 10_000);
         Await.until(() -> read("state", "read_committed"), expected::equals);
         Await.until(() -> logFiles() <= 9);
@@ -178,11 +169,10 @@ class KafkaTransactionsIT {
         long files = 0;
         for (int log = 2001; log <= 2003; log++) {
             for (String folder : List.of("", "/kept")) {
-                String[] names =
-                        directory
-                                .resolve("data/partitions/" + log + folder)
-                                .toFile()
-                                .list((parent, name) -> name.endsWith(".log"));
+                String[] names = directory
+                        .resolve("data/partitions/" + log + folder)
+                        .toFile()
+                        .list((parent, name) -> name.endsWith(".log"));
                 files += names == null ? 0 : names.length;
             }
         }
@@ -220,26 +210,17 @@ class KafkaTransactionsIT {
             consumer.assign(lane);
             consumer.seekToBeginning(lane);
             long end = consumer.endOffsets(lane).get(lane.get(0));
-            Await.until(
-                    () -> {
-                        consumer.poll(Duration.ofMillis(20))
-                                .forEach(
-                                        one ->
-                                                messages.add(
-                                                        one.offset()
-                                                                + " "
-                                                                + one.key()
-                                                                + "="
-                                                                + one.value()));
-                        return consumer.position(lane.get(0)) >= end;
-                    });
+            Await.until(() -> {
+                consumer.poll(Duration.ofMillis(20))
+                        .forEach(one -> messages.add(one.offset() + " " + one.key() + "=" + one.value()));
+                return consumer.position(lane.get(0)) >= end;
+            });
         }
         return messages;
     }
 
     /** A failure shows when the message is missed. */
-    private static void send(
-            KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
+    private static void send(KafkaProducer<String, String> producer, ProducerRecord<String, String> message) {
         var unused = producer.send(message);
     }
 }

@@ -36,13 +36,15 @@ class KafkaWireIT {
     private static final int GREEDY_CLIENTS = 300;
     private static final int ANNOUNCED = 8 << 20;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void whatIsAdvertisedIsServedAndABrokenRequestEndsNoOtherConnection() throws Exception {
         int port = Launch.freePort();
         List<Socket> greedy = new ArrayList<>();
-        try (RunningServer server = Launch.on(directory).with("queue.port=" + port).startReady();
+        try (RunningServer server =
+                        Launch.on(directory).with("queue.port=" + port).startReady();
                 Line line = new Line(port)) {
             for (ApiVersion api : versions(line)) {
                 ApiKeys key = ApiKeys.forId(api.apiKey());
@@ -52,8 +54,7 @@ class KafkaWireIT {
                     assertTrue(line.call(key, version).hasRemaining(), key + " " + version);
 
                     assertFalse(
-                            KafkaRequests.errors(line.socket, key, version)
-                                    .contains(Errors.UNKNOWN_SERVER_ERROR),
+                            KafkaRequests.errors(line.socket, key, version).contains(Errors.UNKNOWN_SERVER_ERROR),
                             key + " " + version);
                 }
             }
@@ -72,14 +73,13 @@ class KafkaWireIT {
                 assertTrue(large.isClosed());
             }
             assertTrue(line.call(ApiKeys.METADATA, 9).hasRemaining());
-            assertTrue(
-                    server.client()
-                            .get("/metrics")
-                            .expect(200)
-                            .body()
-                            .lines()
-                            .filter(one -> one.startsWith("windlass_internal_errors"))
-                            .allMatch(one -> one.endsWith(" 0.0")));
+            assertTrue(server.client()
+                    .get("/metrics")
+                    .expect(200)
+                    .body()
+                    .lines()
+                    .filter(one -> one.startsWith("windlass_internal_errors"))
+                    .allMatch(one -> one.endsWith(" 0.0")));
         } finally {
             for (Socket socket : greedy) {
                 socket.close();
@@ -89,8 +89,7 @@ class KafkaWireIT {
 
     private static List<ApiVersion> versions(Line line) throws IOException {
         ByteBuffer answer = line.call(ApiKeys.API_VERSIONS, 0);
-        ApiVersionsResponseData data =
-                new ApiVersionsResponseData(new ByteBufferAccessor(answer), (short) 0);
+        ApiVersionsResponseData data = new ApiVersionsResponseData(new ByteBufferAccessor(answer), (short) 0);
         assertEquals(0, data.errorCode());
         return List.copyOf(data.apiKeys());
     }
@@ -117,17 +116,14 @@ class KafkaWireIT {
             }
             if (request instanceof DescribeAclsRequestData acls) {
                 // Kafka's parser refuses the filter 0; 1 matches all.
-                acls.setResourceTypeFilter((byte) 1)
-                        .setOperation((byte) 1)
-                        .setPermissionType((byte) 1);
+                acls.setResourceTypeFilter((byte) 1).setOperation((byte) 1).setPermissionType((byte) 1);
             }
             number++;
-            RequestHeaderData head =
-                    new RequestHeaderData()
-                            .setRequestApiKey(key.id)
-                            .setRequestApiVersion((short) version)
-                            .setCorrelationId(number)
-                            .setClientId("test");
+            RequestHeaderData head = new RequestHeaderData()
+                    .setRequestApiKey(key.id)
+                    .setRequestApiVersion((short) version)
+                    .setCorrelationId(number)
+                    .setClientId("test");
             short headVersion = key.requestHeaderVersion((short) version);
             ByteBuffer bytes = RequestUtils.serialize(head, headVersion, request, (short) version);
             byte[] sent = new byte[bytes.remaining()];

@@ -37,20 +37,13 @@ class QueueBackendIT {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort());
-        node =
-                Launch.on(directory.resolve("node"))
-                        .with("queue.backend=kafka")
-                        .with("groups.queue.partitions=2")
-                        .with("kafka.servers=" + kafka.servers())
-                        .startReady();
+        node = Launch.on(directory.resolve("node"))
+                .with("queue.backend=kafka")
+                .with("groups.queue.partitions=2")
+                .with("kafka.servers=" + kafka.servers())
+                .startReady();
         http = node.client();
-        admin =
-                Admin.create(
-                        Map.of(
-                                "bootstrap.servers",
-                                kafka.servers(),
-                                "default.api.timeout.ms",
-                                180_000));
+        admin = Admin.create(Map.of("bootstrap.servers", kafka.servers(), "default.api.timeout.ms", 180_000));
         // Returns when the broker and its group coordinator are up.
         admin.listConsumerGroupOffsets("any").all().get();
     }
@@ -66,13 +59,11 @@ class QueueBackendIT {
     void topicsAreMadeChangedAndRemovedInKafka() throws Exception {
         String path = "/v1/topics/terms";
         http.put(path, "{\"partitions\":2}").expect(201);
-        http.put(path, "{\"partitions\":3,\"retention_hours\":2,\"max_deliveries\":7}").expect(200);
+        http.put(path, "{\"partitions\":3,\"retention_hours\":2,\"max_deliveries\":7}")
+                .expect(200);
 
         assertTrue(admin.listTopics().names().get().contains("terms"));
-        http.get(path)
-                .has("/partitions", "3")
-                .has("/retention_hours", "2")
-                .has("/max_deliveries", "7");
+        http.get(path).has("/partitions", "3").has("/retention_hours", "2").has("/max_deliveries", "7");
         http.get("/v1/topics?cursor=term").has("/topics/0/topic", "terms");
         http.put(path, "{\"partitions\":1}").has("/code", "partitions-cannot-shrink");
         http.delete(path).expect(200);
@@ -102,7 +93,9 @@ class QueueBackendIT {
     void aGroupContinuesAtItsOffsetInKafkaAndHasDeadLetters() throws Exception {
         String letters = topic("jobs", "a", "b", "c") + "/dead-letters";
         TopicPartition lane = new TopicPartition("jobs", 0);
-        admin.alterConsumerGroupOffsets("jobs", Map.of(lane, new OffsetAndMetadata(1))).all().get();
+        admin.alterConsumerGroupOffsets("jobs", Map.of(lane, new OffsetAndMetadata(1)))
+                .all()
+                .get();
 
         poll("jobs").has("/messages/0/value", "b").has("/messages/1/value", "c");
         http.post("/v1/groups/jobs/ack", "{\"receipts\":[\"jobs-0-1-1\"]}").has("/counted", "1");
@@ -121,8 +114,7 @@ class QueueBackendIT {
         poll("jobs").has("/messages/0/value", "c");
         http.post(
                         "/v1/groups/jobs/offsets",
-                        "{\"offsets\":[{\"topic\":\"jobs\",\"partition\":0,"
-                                + "\"offset\":\"earliest\"}]}")
+                        "{\"offsets\":[{\"topic\":\"jobs\",\"partition\":0," + "\"offset\":\"earliest\"}]}")
                 .expect(200);
         poll("jobs").has("/messages/0/value", "a");
     }
@@ -131,8 +123,7 @@ class QueueBackendIT {
     void aGroupSkipsAbortedTransactionsAndTheirMarkers() {
         topic("gaps");
         StringSerializer texts = new StringSerializer();
-        Map<String, Object> settings =
-                Map.of("bootstrap.servers", kafka.servers(), "transactional.id", "t");
+        Map<String, Object> settings = Map.of("bootstrap.servers", kafka.servers(), "transactional.id", "t");
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(settings, texts, texts)) {
             producer.initTransactions();
             producer.beginTransaction();
@@ -152,16 +143,14 @@ class QueueBackendIT {
         stream.setRequestProperty("Accept", "text/event-stream");
         stream.setReadTimeout(60_000);
         try (BufferedReader lines =
-                new BufferedReader(
-                        new InputStreamReader(stream.getInputStream(), StandardCharsets.UTF_8))) {
+                new BufferedReader(new InputStreamReader(stream.getInputStream(), StandardCharsets.UTF_8))) {
             send("news", "new");
 
-            String first =
-                    lines.lines()
-                            .limit(20)
-                            .filter(line -> line.contains("\"value\""))
-                            .findFirst()
-                            .orElseThrow();
+            String first = lines.lines()
+                    .limit(20)
+                    .filter(line -> line.contains("\"value\""))
+                    .findFirst()
+                    .orElseThrow();
             assertTrue(first.contains("\"value\":\"new\""), first);
         }
     }

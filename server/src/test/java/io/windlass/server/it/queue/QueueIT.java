@@ -25,7 +25,8 @@ class QueueIT {
     private static final int PRODUCERS = 4;
     private static final int ENOUGH = 400;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** The acknowledged messages by partition and offset. */
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
@@ -77,9 +78,7 @@ class QueueIT {
         for (int i = 0; ; i++) {
             try {
                 Got got = client.tryPost(MESSAGES, message(name, i)).expect(200);
-                acknowledged.put(
-                        got.at("/results/0/partition") + ":" + got.at("/results/0/offset"),
-                        name + " " + i);
+                acknowledged.put(got.at("/results/0/partition") + ":" + got.at("/results/0/offset"), name + " " + i);
                 enough.countDown();
             } catch (IOException gone) {
                 return;
@@ -99,7 +98,8 @@ class QueueIT {
         long end = 1;
         while (offset < end) {
             String path = "/v1/topics/orders/partitions/" + partition + "/messages?offset=";
-            JsonNode page = client.get(path + offset + "&limit=1000").expect(200).json();
+            JsonNode page =
+                    client.get(path + offset + "&limit=1000").expect(200).json();
             for (JsonNode message : page.get("messages")) {
                 String[] words = message.get("value").asText().split(" ");
                 assertEquals(next.getOrDefault(words[0], 0), Integer.parseInt(words[1]));

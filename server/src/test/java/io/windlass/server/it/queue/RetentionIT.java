@@ -24,17 +24,17 @@ class RetentionIT {
     private static final int PAGES = 30;
     private static final String PAGE = Clicks.TOPIC + "/partitions/0/messages?limit=1&offset=";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void theSpaceOfOneTopicComesBackAndTheOtherKeepsItsMessages() throws Exception {
         Path data = directory.resolve("data");
         Path copy = directory.resolve("copy");
-        try (RunningServer server =
-                Launch.on(data)
-                        .with("log.segment.bytes=1048576")
-                        .with("memory.tables=16000000")
-                        .startReady()) {
+        try (RunningServer server = Launch.on(data)
+                .with("log.segment.bytes=1048576")
+                .with("memory.tables=16000000")
+                .startReady()) {
             sendIds(server.client());
             Clicks.send(server.client());
 
@@ -46,11 +46,10 @@ class RetentionIT {
             Clicks.awaitFreed(data);
             File archive = data.resolve("partitions/2001/archive").toFile();
             Await.until(
-                    () ->
-                            Stream.of(archive.listFiles())
-                                    .filter(file -> file.getName().endsWith(".sealed"))
-                                    .mapToLong(File::length)
-                                    .sum(),
+                    () -> Stream.of(archive.listFiles())
+                            .filter(file -> file.getName().endsWith(".sealed"))
+                            .mapToLong(File::length)
+                            .sum(),
                     bytes -> bytes < 400_000);
             assertReads(server.client());
             BackupProcess.copy(data, copy).done();
@@ -84,11 +83,7 @@ class RetentionIT {
             Clicks.assertOrders(cluster.client(2));
 
             for (int node : cluster.nodes()) {
-                Await.until(
-                        () ->
-                                Files.exists(
-                                        cluster.data(node)
-                                                .resolve("partitions/2001/kept/catalog")));
+                Await.until(() -> Files.exists(cluster.data(node).resolve("partitions/2001/kept/catalog")));
             }
         }
     }

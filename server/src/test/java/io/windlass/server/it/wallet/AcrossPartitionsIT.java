@@ -29,7 +29,8 @@ class AcrossPartitionsIT {
     private static final int RUN = 3_500;
     private static final String IN_DEBT = "{\"currency\":\"USD\",\"overdraft_limit\":\"99999.00\"}";
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aTransferAcrossIsAnsweredLikeAnyOther() throws IOException {
@@ -44,26 +45,21 @@ class AcrossPartitionsIT {
             String body = Bodies.transfer(from, to, "4.00", "t-1");
             Got done = http.post("/v1/transfers", body).expect(200);
             // then the answer is that of a local one, and comes again
-            done.has("/status", "SUCCEEDED")
-                    .has("/from_balance", "6.00")
-                    .has("/to_balance", "4.00");
+            done.has("/status", "SUCCEEDED").has("/from_balance", "6.00").has("/to_balance", "4.00");
             Got again = http.post("/v1/transfers", body).expect(200);
             assertTrue(again.isReplay());
             assertEquals(done.body(), again.body());
             http.get("/v1/transfers/t-1?from_account=" + from).has("/status", "SUCCEEDED");
-            Got phases = http.get("/v1/transfers/t-1/phases?from_account=" + from).expect(200);
+            Got phases =
+                    http.get("/v1/transfers/t-1/phases?from_account=" + from).expect(200);
             phases.has("/protocol", "saga").has("/rows/2/state", SETTLED);
             // and what the other partition refuses is refused, for ever
-            http.post(
-                            "/v1/accounts/" + to + "/freeze",
-                            "{\"direction\":\"credit\",\"reason\":\"x\"}")
+            http.post("/v1/accounts/" + to + "/freeze", "{\"direction\":\"credit\",\"reason\":\"x\"}")
                     .expect(200);
             String frozen = Bodies.transfer(from, to, "1.00", "t-2");
-            http.post("/v1/transfers", frozen)
-                    .problem(422, "destination-frozen", "rejected", "new-id");
+            http.post("/v1/transfers", frozen).problem(422, "destination-frozen", "rejected", "new-id");
             http.post("/v1/accounts/" + to + "/unfreeze", "{\"reason\":\"x\"}").expect(200);
-            http.post("/v1/transfers", frozen)
-                    .problem(422, "destination-frozen", "rejected", "new-id");
+            http.post("/v1/transfers", frozen).problem(422, "destination-frozen", "rejected", "new-id");
             http.post("/v1/transfers", Bodies.transfer(from, to, "7.00", "t-3"))
                     .problem(422, "insufficient-funds", "rejected", "new-id")
                     .has("/available", "6.00");
@@ -82,8 +78,8 @@ class AcrossPartitionsIT {
         List<String> apart;
         try (RunningServer server = start()) {
             apart = open(server.client());
-            NAMES.forEach(
-                    name -> server.client().put("/v1/accounts/run-" + name, IN_DEBT).expect(201));
+            NAMES.forEach(name ->
+                    server.client().put("/v1/accounts/run-" + name, IN_DEBT).expect(201));
         }
         for (int cycle = 0; cycle < CYCLES; cycle++) {
             try (RunningServer server = start()) {
@@ -119,15 +115,8 @@ class AcrossPartitionsIT {
     /** Returns when many transfers of the batch are open, or all have ended. */
     private static void startRuns(Client http, String batch) {
         CompletableFuture<Got> answer = http.startPost("/v1/transfers/batch", batch);
-        Await.untilAsserted(
-                () ->
-                        assertTrue(
-                                answer.isDone()
-                                        || http.get("/v1/audit/in-transit")
-                                                        .json()
-                                                        .path("total")
-                                                        .asInt()
-                                                > EACH));
+        Await.untilAsserted(() -> assertTrue(answer.isDone()
+                || http.get("/v1/audit/in-transit").json().path("total").asInt() > EACH));
     }
 
     /** Sends the batches again; then each of their transfers has paid once. */
@@ -136,21 +125,15 @@ class AcrossPartitionsIT {
         rest(http);
         http.get("/v1/accounts/run-a").has("/posted", -CYCLES * RUN + ".00").has("/held", "0.00");
         for (String name : NAMES.subList(1, NAMES.size())) {
-            http.get("/v1/accounts/run-" + name)
-                    .has("/posted", CYCLES * RUN / (NAMES.size() - 1) + ".00");
+            http.get("/v1/accounts/run-" + name).has("/posted", CYCLES * RUN / (NAMES.size() - 1) + ".00");
         }
     }
 
     /** Transfers from one account to all the others. */
     private static String batch(int cycle) {
         return IntStream.range(0, RUN)
-                .mapToObj(
-                        i ->
-                                Bodies.transfer(
-                                        "run-a",
-                                        "run-" + NAMES.get(1 + i % (NAMES.size() - 1)),
-                                        "1.00",
-                                        "b-" + cycle + "-" + i))
+                .mapToObj(i -> Bodies.transfer(
+                        "run-a", "run-" + NAMES.get(1 + i % (NAMES.size() - 1)), "1.00", "b-" + cycle + "-" + i))
                 .collect(Collectors.joining(",", "{\"transfers\":[", "]}"));
     }
 
@@ -167,7 +150,8 @@ class AcrossPartitionsIT {
         TreeSet<String> partitions = new TreeSet<>();
         List<String> apart = new ArrayList<>();
         for (String name : NAMES) {
-            Got opened = http.put("/v1/accounts/" + name, Bodies.account("customer")).expect(201);
+            Got opened =
+                    http.put("/v1/accounts/" + name, Bodies.account("customer")).expect(201);
             if (partitions.add(opened.header("Windlass-Position").split(":", 2)[0])) {
                 apart.add(name);
             }

@@ -28,7 +28,9 @@ class BatchIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> GROUPS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
@@ -37,8 +39,10 @@ class BatchIT {
         server = Launch.on(data).with("groups.money.partitions=3").startReady();
         http = server.client();
         for (String group : GROUPS) {
-            http.put(account(group, "bank"), Bodies.affineAccount("external", "USD")).expect(201);
-            http.put(account(group, "purse"), Bodies.affineAccount("customer", "USD")).expect(201);
+            http.put(account(group, "bank"), Bodies.affineAccount("external", "USD"))
+                    .expect(201);
+            http.put(account(group, "purse"), Bodies.affineAccount("customer", "USD"))
+                    .expect(201);
         }
     }
 
@@ -49,14 +53,13 @@ class BatchIT {
 
     @Test
     void everyItemHasItsOwnOutcomeInOrder() {
-        Got got =
-                post(
-                        inside("a", "o-1", "1.00"),
-                        Bodies.transfer("a:purse", "a:bank", "9999.00", "o-2"),
-                        Bodies.transfer("a:bank", "a:purse", "1.001", "o-3"),
-                        inside("b", "o-4", "1.00"),
-                        "7",
-                        Bodies.transfer("a:bank", "nobody", "1.00", "o-5"));
+        Got got = post(
+                inside("a", "o-1", "1.00"),
+                Bodies.transfer("a:purse", "a:bank", "9999.00", "o-2"),
+                Bodies.transfer("a:bank", "a:purse", "1.001", "o-3"),
+                inside("b", "o-4", "1.00"),
+                "7",
+                Bodies.transfer("a:bank", "nobody", "1.00", "o-5"));
         got.expect(200);
         result(got, 0, "o-1", "SUCCEEDED", 200, "");
         result(got, 1, "o-2", "REJECTED", 422, "insufficient-funds");
@@ -81,10 +84,9 @@ class BatchIT {
         }
         Got got = post(items.toArray(new String[0])).expect(200);
         TreeSet<String> partitions = new TreeSet<>();
-        String highest =
-                IntStream.rangeClosed(1, 3)
-                        .mapToObj(partition -> partition + ":" + highest(got, partition))
-                        .collect(Collectors.joining(","));
+        String highest = IntStream.rangeClosed(1, 3)
+                .mapToObj(partition -> partition + ":" + highest(got, partition))
+                .collect(Collectors.joining(","));
         got.json().at("/results").forEach(result -> partitions.add(partition(result)));
         assertEquals("[1, 2, 3]", partitions.toString());
         assertEquals(highest, got.header("Windlass-Position"));
@@ -93,26 +95,18 @@ class BatchIT {
     @Test
     void anItemAcrossPartitionsIsDoneLikeTheOthers() {
         Got opened = post(inside("a", "x-0", "1.00"));
-        String other =
-                GROUPS.stream()
-                        .filter(group -> !partitionOf(group).equals(partition(opened, 0)))
-                        .findFirst()
-                        .orElseThrow();
-        Got got =
-                post(
-                        Bodies.transfer("a:bank", other + ":purse", "1.00", "x-1"),
-                        inside(other, "x-2", "1.00"));
+        String other = GROUPS.stream()
+                .filter(group -> !partitionOf(group).equals(partition(opened, 0)))
+                .findFirst()
+                .orElseThrow();
+        Got got = post(Bodies.transfer("a:bank", other + ":purse", "1.00", "x-1"), inside(other, "x-2", "1.00"));
         result(got, 0, "x-1", "SUCCEEDED", 200, "");
         result(got, 1, "x-2", "SUCCEEDED", 200, "");
     }
 
     @Test
     void oneIdTwiceInABatchIsExecutedOnce() {
-        Got got =
-                post(
-                        inside("c", "i-1", "1.00"),
-                        inside("c", "i-1", "1.00"),
-                        inside("c", "i-1", "2.00"));
+        Got got = post(inside("c", "i-1", "1.00"), inside("c", "i-1", "1.00"), inside("c", "i-1", "2.00"));
         result(got, 0, "i-1", "SUCCEEDED", 200, "");
         result(got, 1, "i-1", "SUCCEEDED", 200, "");
         result(got, 2, "i-1", "REJECTED", 422, "idempotency-mismatch");
@@ -137,8 +131,7 @@ class BatchIT {
         malformed("{\"transfers\":null}", "invalid-field");
         malformed("{\"transfers\":[],\"transfers\":[]}", "malformed-json");
         malformed("{\"transfers\":[],\"atomic\":true}", "unknown-field");
-        http.post(PATH + "?x=1", "{\"transfers\":[]}")
-                .problem(400, "unknown-field", "not-executed", "never");
+        http.post(PATH + "?x=1", "{\"transfers\":[]}").problem(400, "unknown-field", "not-executed", "never");
         assertEquals(0, post().expect(200).json().at("/results").size());
     }
 
@@ -157,10 +150,9 @@ class BatchIT {
     @Test
     void aStreamIsAnsweredLineForLine() {
         int count = 20_000;
-        String lines =
-                IntStream.range(0, count)
-                        .mapToObj(i -> inside(GROUPS.get(i % 8), "s-" + i, "1.00"))
-                        .collect(Collectors.joining("\n"));
+        String lines = IntStream.range(0, count)
+                .mapToObj(i -> inside(GROUPS.get(i % 8), "s-" + i, "1.00"))
+                .collect(Collectors.joining("\n"));
         Got got = http.send("POST", PATH, LINES, lines).expect(200);
         assertEquals(LINES, got.header("Content-Type"));
         List<String> results = got.body().lines().toList();
@@ -180,8 +172,7 @@ class BatchIT {
         http.post(PATH, body).problem(400, code, "not-executed", "never");
     }
 
-    private static void result(
-            Got got, int index, String id, String status, int http, String code) {
+    private static void result(Got got, int index, String id, String status, int http, String code) {
         String at = "/results/" + index;
         got.has(at + "/transaction_id", id)
                 .has(at + "/status", status)

@@ -37,22 +37,19 @@ class BinaryCallIT {
     private static final int REPLAYED = 1;
     private static final int UNKNOWN_HANDLE = 1104;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     /** A CALL_REPLY, taken apart as the page says. */
     private record Answer(int status, int flags, String position, String body) {
         static Answer of(BinaryClient.Frame frame) {
             ByteBuffer payload = frame.expect(BinaryClient.CALL_REPLY).payload();
-            String all =
-                    StandardCharsets.UTF_8
-                            .decode(payload.slice(10, payload.limit() - 10))
-                            .toString();
+            String all = StandardCharsets.UTF_8
+                    .decode(payload.slice(10, payload.limit() - 10))
+                    .toString();
             int length = payload.getShort(8);
             return new Answer(
-                    payload.getShort(0),
-                    payload.getShort(2),
-                    all.substring(0, length),
-                    all.substring(length));
+                    payload.getShort(0), payload.getShort(2), all.substring(0, length), all.substring(length));
         }
 
         Answer expect(int expected) {
@@ -70,7 +67,8 @@ class BinaryCallIT {
             call(client, OPEN, account("bank", "external")).expect(201);
             Answer opened = call(client, OPEN, account("alice", "customer")).expect(201);
             assertEquals(0, opened.flags());
-            Got again = http.put("/v1/accounts/alice", Bodies.account("customer")).expect(200);
+            Got again =
+                    http.put("/v1/accounts/alice", Bodies.account("customer")).expect(200);
             assertEquals(again.body(), opened.body());
             String transfer = Bodies.transfer("bank", "alice", "3.00", "t-1");
             Answer done = call(client, TRANSFER, transfer).expect(200);
@@ -79,26 +77,19 @@ class BinaryCallIT {
             same(replayed, done);
             assertEquals(0, done.flags());
             assertEquals(REPLAYED, call(client, TRANSFER, transfer).flags());
-            Answer refused =
-                    call(client, TRANSFER, Bodies.transfer("alice", "bank", "9.00", "t-2"));
-            same(
-                    http.post("/v1/transfers", Bodies.transfer("alice", "bank", "9.00", "t-2")),
-                    refused);
-            call(client, FREEZE, "{\"account_id\":\"alice\",\"direction\":\"debit\"}").expect(200);
+            Answer refused = call(client, TRANSFER, Bodies.transfer("alice", "bank", "9.00", "t-2"));
+            same(http.post("/v1/transfers", Bodies.transfer("alice", "bank", "9.00", "t-2")), refused);
+            call(client, FREEZE, "{\"account_id\":\"alice\",\"direction\":\"debit\"}")
+                    .expect(200);
             String alice = "{\"account_id\":\"alice\"}";
             same(http.get("/v1/accounts/alice"), call(client, READ, alice).expect(200));
             same(http.get("/v1/accounts/alice/balance"), call(client, BALANCE, alice));
             same(
                     http.get("/v1/transfers/t-1?from_account=bank"),
-                    call(
-                            client,
-                            FIND_TRANSFER,
-                            "{\"transaction_id\":\"t-1\",\"from_account\":\"bank\"}"));
+                    call(client, FIND_TRANSFER, "{\"transaction_id\":\"t-1\",\"from_account\":\"bank\"}"));
             same(http.get("/v1/currencies"), call(client, CURRENCIES, "{}"));
             same(http.get("/v1/audit/trial-balance"), call(client, TRIAL_BALANCE, ""));
-            same(
-                    http.get("/v1/accounts/nobody"),
-                    call(client, READ, "{\"account_id\":\"nobody\"}"));
+            same(http.get("/v1/accounts/nobody"), call(client, READ, "{\"account_id\":\"nobody\"}"));
             call(client, BATCH, "{\"transfers\":[]}").expect(404);
         }
     }
@@ -110,13 +101,12 @@ class BinaryCallIT {
         KeySecret writer = KeySecret.draw(random);
         KeySecret reader = KeySecret.draw(random);
         KeySecret other = KeySecret.draw(random);
-        String keys =
-                String.join(
-                        ",",
-                        line(operator, "1", "read+write+operate"),
-                        line(writer, "1", "write"),
-                        line(reader, "1", "read"),
-                        line(other, "2", "read+write+operate"));
+        String keys = String.join(
+                ",",
+                line(operator, "1", "read+write+operate"),
+                line(writer, "1", "write"),
+                line(reader, "1", "read"),
+                line(other, "2", "read+write+operate"));
         try (RunningServer server = Launch.on(data).with("http.keys=" + keys).startReady()) {
             int port = Purse.port(server);
             try (Purse all = Purse.of(port, operator.text());
@@ -128,7 +118,8 @@ class BinaryCallIT {
                 call(all.client(), OPEN, account("alice", "customer")).expect(201);
                 call(foreign.client(), OPEN, account("mint", "external")).expect(201);
                 call(writes.client(), OPEN, account("mine", "external")).expect(403);
-                call(reads, TRANSFER, Bodies.transfer("bank", "alice", "1.00", "t-1")).expect(403);
+                call(reads, TRANSFER, Bodies.transfer("bank", "alice", "1.00", "t-1"))
+                        .expect(403);
                 call(writes.client(), READ, "{\"account_id\":\"alice\"}").expect(403);
                 Result seen = all.transfer(1, "bank", "alice", 100);
                 assertEquals(100, seen.toBalance());
@@ -143,17 +134,15 @@ class BinaryCallIT {
                 assertEquals(11, end.error());
             }
             try (RawClient http = new RawClient(server.client().base().getPort())) {
-                http.send(
-                        "GET /v1/accounts/alice HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer "
-                                + reader.text()
-                                + "\r\n\r\n");
+                http.send("GET /v1/accounts/alice HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer "
+                        + reader.text()
+                        + "\r\n\r\n");
                 assertTrue(http.read().body().contains("\"posted\":\"3.00\""));
             }
         }
     }
 
-    private static void anotherTenantsHandlesMeanNothing(Purse own, Purse foreign)
-            throws IOException {
+    private static void anotherTenantsHandlesMeanNothing(Purse own, Purse foreign) throws IOException {
         assertEquals(0, foreign.client().resolve("alice").payload().getLong(0));
         byte[] theirs = own.command(new Order(3, "bank", "alice", 1));
         assertEquals(UNKNOWN_HANDLE, foreign.send(List.of(theirs)).get(0).code());
@@ -179,8 +168,7 @@ class BinaryCallIT {
     }
 
     private static String account(String id, String kind) {
-        return String.format(
-                "{\"account_id\":\"%s\",\"currency\":\"USD\",\"kind\":\"%s\"}", id, kind);
+        return String.format("{\"account_id\":\"%s\",\"currency\":\"USD\",\"kind\":\"%s\"}", id, kind);
     }
 
     private static Answer call(BinaryClient client, int endpoint, String body) throws IOException {

@@ -32,7 +32,9 @@ class BinaryIT {
     private static final int SAME_ACCOUNT = 1100;
     private static final int UNKNOWN_HANDLE = 1104;
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
@@ -127,15 +129,13 @@ class BinaryIT {
         try (Purse purse = Purse.of(server)) {
             byte[] nobody = purse.command(new Order(34, "bank", "frank", 1));
             nobody[22] ^= 1;
-            List<Result> results =
-                    purse.send(
-                            List.of(
-                                    purse.command(new Order(31, "bank", "frank", 10)),
-                                    purse.command(new Order(32, "frank", "bank", 11)),
-                                    purse.command(new Order(31, "bank", "frank", 10)),
-                                    purse.command(new Order(33, "frank", "frank", 1)),
-                                    nobody,
-                                    purse.command(new Order(35, "frank", "bank", 10))));
+            List<Result> results = purse.send(List.of(
+                    purse.command(new Order(31, "bank", "frank", 10)),
+                    purse.command(new Order(32, "frank", "bank", 11)),
+                    purse.command(new Order(31, "bank", "frank", 10)),
+                    purse.command(new Order(33, "frank", "frank", 1)),
+                    nobody,
+                    purse.command(new Order(35, "frank", "bank", 10))));
             assertEquals(
                     List.of(0, INSUFFICIENT_FUNDS, 0, SAME_ACCOUNT, UNKNOWN_HANDLE, 0),
                     results.stream().map(Result::code).toList());
@@ -150,10 +150,9 @@ class BinaryIT {
         try (Purse purse = Purse.of(server)) {
             for (long round = 1; round <= 5; round++) {
                 long first = round * 100_000;
-                List<Order> orders =
-                        LongStream.range(first, first + 8_192)
-                                .mapToObj(id -> new Order(id, "bank", "grace", 1))
-                                .toList();
+                List<Order> orders = LongStream.range(first, first + 8_192)
+                        .mapToObj(id -> new Order(id, "bank", "grace", 1))
+                        .toList();
                 List<Result> results = purse.transfer(orders);
                 assertTrue(results.stream().allMatch(result -> result.code() == 0));
                 assertEquals(round * 8_192, results.get(8_191).toBalance());

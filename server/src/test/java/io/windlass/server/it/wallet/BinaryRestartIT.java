@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BinaryRestartIT {
     private static final int OVERLOADED = 16;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void whatWasAcknowledgedStaysAndIsAnsweredAgainAlike() throws IOException {
@@ -73,12 +74,8 @@ class BinaryRestartIT {
             List<Order> orders = new ArrayList<>();
             List<String> partitions = new ArrayList<>();
             for (String group : groups) {
-                http.put(
-                        "/v1/accounts/" + group + ":mint", Bodies.affineAccount("external", "USD"));
-                Got purse =
-                        http.put(
-                                "/v1/accounts/" + group + ":purse",
-                                Bodies.affineAccount("customer", "USD"));
+                http.put("/v1/accounts/" + group + ":mint", Bodies.affineAccount("external", "USD"));
+                Got purse = http.put("/v1/accounts/" + group + ":purse", Bodies.affineAccount("customer", "USD"));
                 partitions.add(purse.at("/last_position").split(":", 2)[0]);
             }
             for (String from : groups) {
@@ -136,7 +133,9 @@ class BinaryRestartIT {
     void moreThanTheCreditEndsTheConnection() throws IOException {
         try (RunningServer server = Launch.on(data).with("binary.credit=10").startReady()) {
             server.client().put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-            server.client().put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+            server.client()
+                    .put("/v1/accounts/alice", Bodies.account("customer"))
+                    .expect(201);
             try (Purse purse = Purse.of(server)) {
                 List<byte[]> commands = new ArrayList<>();
                 for (int i = 0; i < 11; i++) {
@@ -153,7 +152,9 @@ class BinaryRestartIT {
     void aNodeThatIsStoppedSaysSoAndAnswersWhatItHasTaken() throws Exception {
         try (RunningServer server = Launch.on(data).startReady()) {
             server.client().put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-            server.client().put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
+            server.client()
+                    .put("/v1/accounts/alice", Bodies.account("customer"))
+                    .expect(201);
             CompletableFuture<Integer> exit;
             try (Purse purse = Purse.of(server)) {
                 purse.transfer(1, "bank", "alice", 1);
@@ -200,11 +201,15 @@ class BinaryRestartIT {
                 }
             }
         }
-        return seen.stream().max(Comparator.comparing(Seen::sequence)).orElseThrow().balance();
+        return seen.stream()
+                .max(Comparator.comparing(Seen::sequence))
+                .orElseThrow()
+                .balance();
     }
 
     private static long posted(RunningServer server, String account) {
-        String posted = server.client().get("/v1/accounts/" + account).expect(200).at("/posted");
+        String posted =
+                server.client().get("/v1/accounts/" + account).expect(200).at("/posted");
         return Long.parseLong(posted.replace(".", ""));
     }
 }

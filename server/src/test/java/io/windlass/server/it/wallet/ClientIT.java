@@ -38,7 +38,9 @@ class ClientIT {
     private static final int INSUFFICIENT_FUNDS = 1_032;
     private static final int KILLS = 3;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
+
     private final Vertx vertx = Vertx.vertx();
     private final Context loop = vertx.getOrCreateContext();
 
@@ -68,9 +70,7 @@ class ClientIT {
             TransferResult much = on(() -> client.transfer(other, both.get(1), both.get(0), 9_900));
             assertEquals(INSUFFICIENT_FUNDS, much.code());
             ClientException nobody =
-                    assertThrows(
-                            ClientException.class,
-                            () -> on(() -> client.accounts(List.of("nobody"))));
+                    assertThrows(ClientException.class, () -> on(() -> client.accounts(List.of("nobody"))));
             assertEquals(ClientException.Kind.UNKNOWN_NAME, nobody.kind());
             on(client::close);
         }
@@ -90,7 +90,8 @@ class ClientIT {
             assertEquals("carol", opened.json().getString("account_id"));
             assertEquals(200, on(() -> client.call(put, carol)).status());
             assertEquals(400, on(() -> client.call(put, new JsonObject())).status());
-            assertEquals("carol", on(() -> client.accounts(List.of("carol"))).get(0).name());
+            assertEquals(
+                    "carol", on(() -> client.accounts(List.of("carol"))).get(0).name());
             on(client::close);
         }
     }
@@ -131,8 +132,7 @@ class ClientIT {
     }
 
     private io.windlass.edge.client.Client connect(int port) {
-        ClientOptions options =
-                ClientOptions.at("127.0.0.1", port).withWaitBudget(Duration.ofSeconds(60));
+        ClientOptions options = ClientOptions.at("127.0.0.1", port).withWaitBudget(Duration.ofSeconds(60));
         return on(() -> io.windlass.edge.client.Client.connect(vertx, options));
     }
 

@@ -37,14 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Events, journal and tables of a wallet in two partitions. */
 class EventStreamIT {
     private static final int TRANSFERS = 60;
-    private static final List<String> CUSTOMERS =
-            List.of("alice", "bob", "carol", "dave", "erin", "frank");
+    private static final List<String> CUSTOMERS = List.of("alice", "bob", "carol", "dave", "erin", "frank");
     private static final Pattern POSTING = Pattern.compile("(?m)^    (\\S+)  (\\S+) USD$");
-    private static final Pattern POSTED =
-            Pattern.compile("\"account_id\":\"([^\"]+)\".*?\"posted\":\"([^\"]+)\"");
+    private static final Pattern POSTED = Pattern.compile("\"account_id\":\"([^\"]+)\".*?\"posted\":\"([^\"]+)\"");
     private static final Pattern CUT = Pattern.compile("\"cut\":\"([^\"]+)\"");
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
     private final HttpClient client = HttpClient.newHttpClient();
@@ -63,9 +63,7 @@ class EventStreamIT {
     }
 
     private static void pay(String id, int customer) {
-        http.post(
-                        Bodies.TRANSFER_PATH,
-                        Bodies.transfer("bank", CUSTOMERS.get(customer), "1.25", id))
+        http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", CUSTOMERS.get(customer), "1.25", id))
                 .expect(200);
     }
 
@@ -77,7 +75,8 @@ class EventStreamIT {
     @Test
     void theJournalAddsUpToEveryBalance() {
         Map<String, BigDecimal> sums = new TreeMap<>();
-        Matcher posting = POSTING.matcher(http.get("/v1/audit/journal").expect(200).body());
+        Matcher posting =
+                POSTING.matcher(http.get("/v1/audit/journal").expect(200).body());
         while (posting.find()) {
             sums.merge(posting.group(1), new BigDecimal(posting.group(2)), BigDecimal::add);
         }
@@ -113,12 +112,8 @@ class EventStreamIT {
     @Test
     void theEventsOfOneAccountComeOnceAndInOrderOnPagesOfAnyLength() {
         String path = "/v1/events?account_id=frank";
-        List<String> wanted =
-                positions(
-                        http.get("/v1/events")
-                                .body()
-                                .lines()
-                                .filter(line -> line.contains("{\"account_id\":\"frank\"")));
+        List<String> wanted = positions(
+                http.get("/v1/events").body().lines().filter(line -> line.contains("{\"account_id\":\"frank\"")));
         List<String> paged = new ArrayList<>();
         for (String next = path + "&limit=3"; !next.isEmpty(); ) {
             Got page = http.get(next).expect(200);
@@ -134,21 +129,21 @@ class EventStreamIT {
 
     @Test
     void followersFromNowAllGetTheSameEvents() throws Exception {
-        String batch =
-                Stream.iterate(0, i -> i + 1)
-                        .limit(300)
-                        .map(i -> Bodies.transfer("bank", "alice", "1.00", "many-" + i) + "\n")
-                        .reduce("", String::concat);
+        String batch = Stream.iterate(0, i -> i + 1)
+                .limit(300)
+                .map(i -> Bodies.transfer("bank", "alice", "1.00", "many-" + i) + "\n")
+                .reduce("", String::concat);
         String before = lastCut();
         try (Stream<String> one = events("now");
                 Stream<String> other = events("now")) {
-            http.send("POST", "/v1/transfers/batch", "application/x-ndjson", batch).expect(200);
+            http.send("POST", "/v1/transfers/batch", "application/x-ndjson", batch)
+                    .expect(200);
 
-            List<String> wanted = positions(http.get("/v1/events?from=" + before).body().lines());
+            List<String> wanted =
+                    positions(http.get("/v1/events?from=" + before).body().lines());
             for (Stream<String> lines : List.of(one, other)) {
                 List<String> got =
-                        positions(
-                                lines.filter(line -> line.startsWith("data")).limit(wanted.size()));
+                        positions(lines.filter(line -> line.startsWith("data")).limit(wanted.size()));
                 assertEquals(Set.copyOf(wanted), Set.copyOf(got));
             }
         }
@@ -161,8 +156,7 @@ class EventStreamIT {
 
     private Stream<String> events(String last) throws Exception {
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(http.base().resolve("/v1/events"))
-                        .header("Accept", "text/event-stream");
+                HttpRequest.newBuilder(http.base().resolve("/v1/events")).header("Accept", "text/event-stream");
         if (!last.isEmpty()) {
             request.header("Last-Event-ID", last);
         }
@@ -184,13 +178,12 @@ class EventStreamIT {
     void aWebSocketGetsTheEventsItHasSubscribedTo() throws Exception {
         BlockingQueue<String> messages = new LinkedBlockingQueue<>();
         URI address = URI.create("ws://" + http.base().getAuthority() + "/v1/stream");
-        WebSocket socket =
-                client.newWebSocketBuilder().buildAsync(address, new Texts(messages)).join();
+        WebSocket socket = client.newWebSocketBuilder()
+                .buildAsync(address, new Texts(messages))
+                .join();
         String from = lastCut();
         socket.sendText(
-                        "{\"op\":\"subscribe\",\"id\":\"s1\",\"features\":[\"wallet\"],\"from\":\""
-                                + from
-                                + "\"}",
+                        "{\"op\":\"subscribe\",\"id\":\"s1\",\"features\":[\"wallet\"],\"from\":\"" + from + "\"}",
                         true)
                 .join();
         pay("live-2", 2);

@@ -22,7 +22,8 @@ class GroupsIT {
     private static final String GROUP = "/v1/transfers/group";
     private static final int EACH = 60;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void allOrNothingHappensWhateverIsKilled() throws IOException {
@@ -32,14 +33,11 @@ class GroupsIT {
             Client http = server.client();
             apart = open(http);
             // given a transfer that both sides try first
-            String tcc =
-                    Bodies.transfer("bank", apart.get(0), "9.00", "fund")
-                            .replace("}", ",\"strategy\":\"tcc\"}");
+            String tcc = Bodies.transfer("bank", apart.get(0), "9.00", "fund").replace("}", ",\"strategy\":\"tcc\"}");
             http.post("/v1/transfers", tcc).expect(200).has("/to_balance", "9.00");
             http.get("/v1/transfers/fund/phases?from_account=bank").has("/protocol", "tcc");
             // and a group of which the last leg fails
-            String broken =
-                    group("g-0", leg("bank", apart.get(1), "1.00"), leg(apart.get(2), "bank", "7"));
+            String broken = group("g-0", leg("bank", apart.get(1), "1.00"), leg(apart.get(2), "bank", "7"));
             http.post(GROUP, broken)
                     .problem(422, "insufficient-funds", "rejected", "new-id")
                     .has("/leg", "1");
@@ -63,7 +61,8 @@ class GroupsIT {
             Client http = server.client();
             for (String body : bodies) {
                 assertEquals(
-                        http.post(GROUP, body).expect(200).body(), http.post(GROUP, body).body());
+                        http.post(GROUP, body).expect(200).body(),
+                        http.post(GROUP, body).body());
             }
             Await.untilAsserted(
                     () -> http.get("/v1/audit/in-transit").expect(200).has("/total", "0"));
@@ -83,8 +82,7 @@ class GroupsIT {
 
     /** A hold for an account in another partition is seen there. */
     private static void announces(Client http, String receiver) {
-        String hold =
-                Bodies.transfer("bank", receiver, "3.00", "h-1").replace("}", ",\"expires_in\":0}");
+        String hold = Bodies.transfer("bank", receiver, "3.00", "h-1").replace("}", ",\"expires_in\":0}");
         http.post("/v1/holds", hold).expect(201).has("/status", "HELD");
         http.get("/v1/accounts/" + receiver).has("/incoming", "3.00");
         String end = "{\"from_account\":\"bank\",\"transaction_id\":\"v-1\"}";
@@ -93,15 +91,13 @@ class GroupsIT {
 
     /** A group places a hold without a receiver, which then pays another partition. */
     private static void capturesAcross(Client http, String payer, String receiver) {
-        String hold =
-                "{\"op\":\"hold\",\"hold_id\":\"h-2\",\"from_account\":\"%s\",\"amount\":\"3.00\","
-                        + "\"currency\":\"USD\"}";
+        String hold = "{\"op\":\"hold\",\"hold_id\":\"h-2\",\"from_account\":\"%s\",\"amount\":\"3.00\","
+                + "\"currency\":\"USD\"}";
         http.post(GROUP, group("g-h", hold.formatted(payer), leg(payer, receiver, "1.00")))
                 .expect(200);
         http.post(
                         "/v1/holds/h-2/capture",
-                        Bodies.transfer(payer, receiver, "3.00", "c-1")
-                                .replace(",\"currency\":\"USD\"", ""))
+                        Bodies.transfer(payer, receiver, "3.00", "c-1").replace(",\"currency\":\"USD\"", ""))
                 .expect(200)
                 .has("/from_balance", "5.00")
                 .has("/to_balance", "4.00");

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryIT {
     private static final int TRANSFERS = 150;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aProcessThatWasKilledTellsTheSamePast() throws IOException {
@@ -32,21 +33,19 @@ class HistoryIT {
                 http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "alice", "1.00", "t-" + i))
                         .expect(200);
                 Got balance = http.get("/v1/accounts/alice/balance").expect(200);
-                told.put(
-                        "/v1/accounts/alice/balance?at_position=" + balance.at("/position"),
-                        balance.body());
-                told.put(
-                        "/v1/accounts/alice/balance?at_time=" + balance.at("/time"),
-                        balance.body());
+                told.put("/v1/accounts/alice/balance?at_position=" + balance.at("/position"), balance.body());
+                told.put("/v1/accounts/alice/balance?at_time=" + balance.at("/time"), balance.body());
             }
             String statement = "/v1/accounts/alice/statement?limit=1000";
             told.put(statement, http.get(statement).expect(200).body());
-            told.forEach((path, body) -> assertEquals(body, http.get(path).expect(200).body()));
+            told.forEach((path, body) ->
+                    assertEquals(body, http.get(path).expect(200).body()));
             server.kill();
         }
         try (RunningServer server = Launch.on(data).startReady()) {
             Client http = server.client();
-            told.forEach((path, body) -> assertEquals(body, http.get(path).expect(200).body()));
+            told.forEach((path, body) ->
+                    assertEquals(body, http.get(path).expect(200).body()));
             http.get("/v1/accounts/alice/balance?at_position=1:9999")
                     .problem(400, "unknown-position", "not-executed", "never");
             http.get("/v1/accounts/alice/balance?at_position=2:5")

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class HoldsIT {
     private static final String HOLDS = "/v1/holds";
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void aHoldOutlivesTheProcessAndEndsInTime() throws IOException {
@@ -49,8 +50,7 @@ class HoldsIT {
             // and the second one expires by itself
             Await.untilAsserted(() -> http.get("/v1/accounts/alice").has("/held", "6.00"));
             http.get(HOLDS + "/h-2?from_account=alice").has("/status", "EXPIRED");
-            http.post(HOLDS + "/h-2/capture", capture)
-                    .problem(409, "hold-expired", "not-executed", "never");
+            http.post(HOLDS + "/h-2/capture", capture).problem(409, "hold-expired", "not-executed", "never");
             http.get("/v1/audit/trial-balance").has("/balanced", "true");
         }
     }

@@ -21,16 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
  * manual's dependency.
  */
 class ManualClientIT {
-    private static final Pattern PROGRAM =
-            Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
-    private static final Pattern DEPENDENCY =
-            Pattern.compile("```xml\n(<dependency>.*?)```", Pattern.DOTALL);
+    private static final Pattern PROGRAM = Pattern.compile("```java\n(.*?class (\\w+) .*?)```", Pattern.DOTALL);
+    private static final Pattern DEPENDENCY = Pattern.compile("```xml\n(<dependency>.*?)```", Pattern.DOTALL);
     private static final String ADDRESS = "\"localhost\", 7070";
-    private static final String COPY =
-            "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
+    private static final String COPY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
     private static final int LIBRARIES_MAX = 22;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void theProgramsMoveMoney() throws Exception {
@@ -65,9 +63,7 @@ class ManualClientIT {
     /** Has Maven find the client and what it needs; nothing is kept outside the directory. */
     private Path libraries(String dependency) throws Exception {
         Path repository = Packaged.in(directory).maven();
-        Files.writeString(
-                directory.resolve("pom.xml"),
-                """
+        Files.writeString(directory.resolve("pom.xml"), """
                 <project xmlns="http://maven.apache.org/POM/4.0.0">
                   <modelVersion>4.0.0</modelVersion>
                   <groupId>shop</groupId>
@@ -78,16 +74,13 @@ class ManualClientIT {
                   </repositories>
                   <dependencies>%s</dependencies>
                 </project>
-                """
-                        .formatted(repository.toUri(), dependency));
-        Files.writeString(
-                directory.resolve("settings.xml"),
-                """
+                """.formatted(repository.toUri(), dependency));
+        Files.writeString(directory.resolve("settings.xml"), """
                 <settings><mirrors><mirror>
                   <id>libraries-of-this-build</id><mirrorOf>central</mirrorOf><url>%s</url>
                 </mirror></mirrors></settings>
-                """
-                        .formatted(Path.of(System.getProperty("localRepository")).toUri()));
+                """.formatted(
+                        Path.of(System.getProperty("localRepository")).toUri()));
         ProcessBuilder maven = new ProcessBuilder("mvn", "-B", "-q", "-s", "settings.xml", COPY);
         maven.command().add("-Dmaven.repo.local=" + directory.resolve("repository"));
         maven.command().add("-DoutputDirectory=lib");

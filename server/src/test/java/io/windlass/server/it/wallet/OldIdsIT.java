@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class OldIdsIT {
     private static final int IDS = 400;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
+
     private final List<Got> first = new ArrayList<>();
 
     @Test
@@ -67,8 +69,6 @@ class OldIdsIT {
     }
 
     private static String name(int id) {
-        return id % 2 == 0
-                ? "t-" + id
-                : String.format("0190163d-8694-7%03x-8000-%012x", id, id * 7_919L);
+        return id % 2 == 0 ? "t-" + id : String.format("0190163d-8694-7%03x-8000-%012x", id, id * 7_919L);
     }
 }

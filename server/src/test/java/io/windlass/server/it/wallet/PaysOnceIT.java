@@ -30,10 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node with four partitions: ids of a striped payer, the typed client, and business events. */
 class PaysOnceIT {
-    private static final List<String> CUSTOMERS =
-            IntStream.rangeClosed(0, 3).mapToObj(index -> Slots.idIn(0, index, 4)).toList();
+    private static final List<String> CUSTOMERS = IntStream.rangeClosed(0, 3)
+            .mapToObj(index -> Slots.idIn(0, index, 4))
+            .toList();
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
     private static Windlass node;
@@ -41,11 +44,10 @@ class PaysOnceIT {
     @BeforeAll
     static void start() throws IOException {
         int port = Launch.freePort();
-        server =
-                Launch.on(data)
-                        .with("groups.money.partitions=4")
-                        .with("binary.port=" + port)
-                        .startReady();
+        server = Launch.on(data)
+                .with("groups.money.partitions=4")
+                .with("binary.port=" + port)
+                .startReady();
         http = server.client();
         node = Windlass.connect("127.0.0.1", port);
         node.openAccount("bank", "USD", "external");
@@ -62,19 +64,14 @@ class PaysOnceIT {
     void anIdOfAStripedPayerPaysOnceOnEveryPath() {
         node.openAccount("payroll", "USD", "external");
         UUID id = UUID.randomUUID();
-        List<String> items =
-                CUSTOMERS.stream()
-                        .map(to -> Bodies.transfer("payroll", to, "1.00", id.toString()))
-                        .toList();
+        List<String> items = CUSTOMERS.stream()
+                .map(to -> Bodies.transfer("payroll", to, "1.00", id.toString()))
+                .toList();
 
-        JsonNode results =
-                http.post(
-                                "/v1/transfers/batch",
-                                "{\"transfers\":[" + String.join(",", items) + "]}")
-                        .json();
+        JsonNode results = http.post("/v1/transfers/batch", "{\"transfers\":[" + String.join(",", items) + "]}")
+                .json();
 
-        assertEquals(
-                Collections.nCopies(3, "idempotency-mismatch"), results.findValuesAsText("code"));
+        assertEquals(Collections.nCopies(3, "idempotency-mismatch"), results.findValuesAsText("code"));
         http.send("POST", "/v1/transfers/batch", "application/x-ndjson", String.join("\n", items));
         for (int i = 1; i < items.size(); i++) {
             http.post("/v1/transfers", items.get(i)).has("/code", "idempotency-mismatch");
@@ -93,7 +90,8 @@ class PaysOnceIT {
         node.openAccount(buyer, "USD");
         assertTrue(node.pay(UUID.randomUUID(), "bank", buyer, 10_00).succeeded());
 
-        assertTrue(node.hold("h", buyer, shop, BigDecimal.TEN, "USD", Duration.ZERO).succeeded());
+        assertTrue(node.hold("h", buyer, shop, BigDecimal.TEN, "USD", Duration.ZERO)
+                .succeeded());
         assertEquals(
                 Optional.of(new BigDecimal("6.00")),
                 node.capture("c", "h", buyer, four, false).remaining());
@@ -109,12 +107,16 @@ class PaysOnceIT {
         Await.until(() -> node.balance(shop).posted().compareTo(four) >= 0);
         assertTrue(node.reverse("r", "c", buyer).succeeded());
 
-        assertEquals("reversal-exceeds-original", node.reverse("r-2", "c", buyer).reason());
+        assertEquals(
+                "reversal-exceeds-original", node.reverse("r-2", "c", buyer).reason());
         StatementPage statement = node.statement(buyer);
         assertEquals(new BigDecimal("10.00"), statement.closing());
         assertEquals(
                 List.of("c", "r"),
-                statement.rows().stream().skip(2).map(StatementPage.Row::transactionId).toList());
+                statement.rows().stream()
+                        .skip(2)
+                        .map(StatementPage.Row::transactionId)
+                        .toList());
     }
 
     @Test
@@ -129,11 +131,7 @@ class PaysOnceIT {
         String counted = "windlass_business_events.*account.frozen.* 1(\\.0)?";
         http.post("/v1/accounts/suspect/freeze", "{\"direction\":\"both\"}").expect(200);
 
-        Await.untilAsserted(
-                () ->
-                        http.get("/v1/webhooks/w/deliveries")
-                                .has("/deliveries/0/event", "account.frozen"));
-        Await.until(
-                () -> http.get("/metrics").body().lines().anyMatch(line -> line.matches(counted)));
+        Await.untilAsserted(() -> http.get("/v1/webhooks/w/deliveries").has("/deliveries/0/event", "account.frozen"));
+        Await.until(() -> http.get("/metrics").body().lines().anyMatch(line -> line.matches(counted)));
     }
 }

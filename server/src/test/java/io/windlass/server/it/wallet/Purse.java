@@ -96,15 +96,14 @@ public final class Purse implements AutoCloseable {
     /** The command of an order. */
     byte[] command(Order order) throws IOException {
         Name from = name(order.from);
-        return BinaryClient.bytes(
-                BinaryClient.buffer(COMMAND_BYTES)
-                        .putLong(1)
-                        .putLong(order.id)
-                        .putLong(from.handle)
-                        .putLong(name(order.to).handle)
-                        .putLong(order.amount)
-                        .putShort((short) from.currency)
-                        .put((byte) 1));
+        return BinaryClient.bytes(BinaryClient.buffer(COMMAND_BYTES)
+                .putLong(1)
+                .putLong(order.id)
+                .putLong(from.handle)
+                .putLong(name(order.to).handle)
+                .putLong(order.amount)
+                .putShort((short) from.currency)
+                .put((byte) 1));
     }
 
     Result transfer(long id, String from, String to, long amount) throws IOException {
@@ -132,8 +131,7 @@ public final class Purse implements AutoCloseable {
 
     /** A frame of commands of the tenant 0. */
     static byte[] frame(List<byte[]> commands, long correlation) {
-        return BinaryClient.frame(
-                BinaryClient.TRANSFERS, commands.size(), correlation, 0, together(commands));
+        return BinaryClient.frame(BinaryClient.TRANSFERS, commands.size(), correlation, 0, together(commands));
     }
 
     private static byte[] together(List<byte[]> commands) {
@@ -155,8 +153,9 @@ public final class Purse implements AutoCloseable {
 
     private static Result result(ByteBuffer payload, int place) {
         int at = place * RESULT_BYTES;
-        ByteBuffer bytes =
-                BinaryClient.buffer(RESULT_BYTES).put(payload.slice(at, RESULT_BYTES)).rewind();
+        ByteBuffer bytes = BinaryClient.buffer(RESULT_BYTES)
+                .put(payload.slice(at, RESULT_BYTES))
+                .rewind();
         short flags = bytes.getShort(6);
         bytes.putShort(6, (short) (flags & ~1));
         return new Result(bytes, (flags & 1) == 1);
@@ -164,7 +163,8 @@ public final class Purse implements AutoCloseable {
 
     private Name name(String account) throws IOException {
         if (!names.containsKey(account)) {
-            ByteBuffer item = client.resolve(account).expect(BinaryClient.RESOLVE_REPLY).payload();
+            ByteBuffer item =
+                    client.resolve(account).expect(BinaryClient.RESOLVE_REPLY).payload();
             assertTrue(item.getLong(0) != 0, "there is no account " + account);
             names.put(account, new Name(item.getLong(0), item.getShort(8)));
         }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplayIT {
     private static final int TRANSFERS = 120;
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void theLogAloneExplainsTheStateOfANode() throws Exception {
@@ -44,12 +45,14 @@ class ReplayIT {
         assertEquals("0", replay.value("snapshots_different"));
         assertTrue(!replay.value("snapshots").equals("0"), replay::toString);
 
-        BackupProcess diff = BackupProcess.replay("--data", data.toString(), "--diff").done();
+        BackupProcess diff =
+                BackupProcess.replay("--data", data.toString(), "--diff").done();
         assertEquals("0", diff.value("different"));
         assertEquals(replay.value("digest"), diff.value("digest"));
 
         String time = then.at("/time");
-        BackupProcess past = BackupProcess.replay("--data", data.toString(), "--to", time).done();
+        BackupProcess past =
+                BackupProcess.replay("--data", data.toString(), "--to", time).done();
         assertTrue(past.output().contains("account_id,currency,kind,"), past::toString);
         assertTrue(past.output().contains("\r\nalice,"), past::toString);
         assertTrue(past.output().contains("," + then.at("/posted") + ","), past::toString);

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ThreePartitionsIT {
     private static final List<String> GROUPS = List.of("a", "b", "c", "d", "e", "f", "g", "h");
 
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
 
     @Test
     void transfersStayInsideAPartitionAndCurrenciesReachAll() throws IOException {
@@ -59,7 +60,8 @@ class ThreePartitionsIT {
         for (String group : GROUPS) {
             String mint = "/v1/accounts/" + group + ":mint-" + currency;
             String purse = "/v1/accounts/" + group + ":purse-" + currency;
-            Got opened = http.put(mint, Bodies.affineAccount("external", currency)).expect(201);
+            Got opened =
+                    http.put(mint, Bodies.affineAccount("external", currency)).expect(201);
             http.put(purse, Bodies.affineAccount("customer", currency)).expect(201);
             partitions.add(opened.header("Windlass-Position").split(":", 2)[0]);
         }
@@ -81,11 +83,10 @@ class ThreePartitionsIT {
 
     private static void crossing(Client http) {
         String from = partitionOf(http, "a");
-        String other =
-                GROUPS.stream()
-                        .filter(group -> !partitionOf(http, group).equals(from))
-                        .findFirst()
-                        .orElseThrow();
+        String other = GROUPS.stream()
+                .filter(group -> !partitionOf(http, group).equals(from))
+                .findFirst()
+                .orElseThrow();
         String body = Bodies.transfer("a:mint-USD", other + ":purse-USD", "1.00", "c-1");
         http.post("/v1/transfers", body).expect(200).has("/status", "SUCCEEDED");
         http.get("/v1/transfers/c-1?from_account=a:mint-USD").expect(200);

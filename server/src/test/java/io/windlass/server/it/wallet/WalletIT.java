@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 class WalletIT {
     private static final String TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z";
 
-    @TempDir private static Path data;
+    @TempDir
+    private static Path data;
+
     private static RunningServer server;
     private static Client http;
 
@@ -41,13 +43,12 @@ class WalletIT {
     void anAccountIsOpenedOnceAndReadBack() {
         Got opened = http.put("/v1/accounts/alice", Bodies.account("customer")).expect(201);
         String position = opened.header("Windlass-Position");
-        String expected =
-                "{\"account_id\":\"alice\",\"currency\":\"USD\",\"kind\":\"customer\","
-                        + "\"state\":\"OPEN\",\"overdraft_limit\":\"0.00\",\"posted\":\"0.00\","
-                        + "\"held\":\"0.00\",\"incoming\":\"0.00\",\"available\":\"0.00\","
-                        + "\"version\":1,\"opened_at\":\"T\",\"last_position\":\""
-                        + position
-                        + "\",\"metadata\":{}}";
+        String expected = "{\"account_id\":\"alice\",\"currency\":\"USD\",\"kind\":\"customer\","
+                + "\"state\":\"OPEN\",\"overdraft_limit\":\"0.00\",\"posted\":\"0.00\","
+                + "\"held\":\"0.00\",\"incoming\":\"0.00\",\"available\":\"0.00\","
+                + "\"version\":1,\"opened_at\":\"T\",\"last_position\":\""
+                + position
+                + "\",\"metadata\":{}}";
         assertEquals(expected, opened.body().replaceFirst(TIME, "T"));
         assertEquals("application/json", opened.header("Content-Type"));
         Got again = http.put("/v1/accounts/alice", Bodies.account("customer")).expect(200);
@@ -64,12 +65,11 @@ class WalletIT {
         String body = Bodies.transfer("bank", "bob", "25.00", "t-1");
         Got first = http.post(Bodies.TRANSFER_PATH, body).expect(200);
         String position = first.header("Windlass-Position");
-        String expected =
-                "{\"status\":\"SUCCEEDED\",\"transaction_id\":\"t-1\",\"position\":\""
-                        + position
-                        + "\",\"time\":\"T\",\"from_balance\":\""
-                        + first.at("/from_balance")
-                        + "\",\"to_balance\":\"25.00\"}";
+        String expected = "{\"status\":\"SUCCEEDED\",\"transaction_id\":\"t-1\",\"position\":\""
+                + position
+                + "\",\"time\":\"T\",\"from_balance\":\""
+                + first.at("/from_balance")
+                + "\",\"to_balance\":\"25.00\"}";
         assertEquals(expected, first.body().replaceFirst(TIME, "T"));
         assertTrue(first.at("/from_balance").startsWith("-"), first.body());
         assertFalse(first.isReplay());
@@ -77,7 +77,8 @@ class WalletIT {
         assertTrue(again.isReplay());
         assertEquals(first.body(), again.body());
         String strategy = body.replace("}", ",\"strategy\":\"tcc\",\"wait\":\"decided\"}");
-        assertEquals(first.body(), http.post("/v1/transfers", strategy).expect(200).body());
+        assertEquals(
+                first.body(), http.post("/v1/transfers", strategy).expect(200).body());
         Got other = http.post("/v1/transfers", body.replace("25.00", "26.00"));
         other.problem(422, "idempotency-mismatch", "not-executed", "new-id")
                 .has("/differs/0", "amount")
@@ -116,23 +117,20 @@ class WalletIT {
     @Test
     void aTransferIsReadByItsIdAndSource() {
         open("erin");
-        Got done =
-                http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "erin", "1", "t-4"))
-                        .expect(200);
+        Got done = http.post(Bodies.TRANSFER_PATH, Bodies.transfer("bank", "erin", "1", "t-4"))
+                .expect(200);
         Got read = http.get("/v1/transfers/t-4?from_account=bank").expect(200);
-        String expected =
-                "{\"transaction_id\":\"t-4\",\"status\":\"SUCCEEDED\",\"from_account\":\"bank\","
-                        + "\"to_account\":\"erin\",\"amount\":\"1.00\",\"currency\":\"USD\","
-                        + "\"position\":\""
-                        + done.at("/position")
-                        + "\",\"time\":\""
-                        + done.at("/time")
-                        + "\",\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
-                        + "\"description\":\"\",\"metadata\":{},"
-                        + "\"value_date\":null,\"hold_id\":null}";
+        String expected = "{\"transaction_id\":\"t-4\",\"status\":\"SUCCEEDED\",\"from_account\":\"bank\","
+                + "\"to_account\":\"erin\",\"amount\":\"1.00\",\"currency\":\"USD\","
+                + "\"position\":\""
+                + done.at("/position")
+                + "\",\"time\":\""
+                + done.at("/time")
+                + "\",\"reversed\":\"0.00\",\"reversals\":[],\"reverses\":null,"
+                + "\"description\":\"\",\"metadata\":{},"
+                + "\"value_date\":null,\"hold_id\":null}";
         assertEquals(expected, read.body());
-        http.get("/v1/transfers/t-4?from_account=erin")
-                .problem(404, "transfer-not-found", "not-executed", "never");
+        http.get("/v1/transfers/t-4?from_account=erin").problem(404, "transfer-not-found", "not-executed", "never");
     }
 
     @Test
@@ -147,8 +145,7 @@ class WalletIT {
                 .has("/version", "2");
         http.post("/v1/transfers", Bodies.transfer("bank", "frank", "1.00", "t-5"))
                 .problem(422, "destination-frozen", "rejected", "new-id");
-        http.post("/v1/accounts/frank/close", "{}")
-                .problem(409, "invalid-state-transition", "not-executed", "never");
+        http.post("/v1/accounts/frank/close", "{}").problem(409, "invalid-state-transition", "not-executed", "never");
         http.post("/v1/accounts/frank/unfreeze", "{}").expect(200).has("/state", "OPEN");
         http.post("/v1/accounts/frank/limit", "{\"overdraft_limit\":\"50.00\"}")
                 .expect(200)
@@ -157,10 +154,11 @@ class WalletIT {
         http.post("/v1/accounts/frank/limit", "{\"overdraft_limit\":\"1\",\"if_version\":1}")
                 .problem(409, "version-mismatch", "not-executed", "never")
                 .has("/version", "4");
-        http.post("/v1/transfers", Bodies.transfer("frank", "bank", "50.00", "t-6")).expect(200);
-        http.post("/v1/accounts/frank/close", "{}")
-                .problem(409, "account-not-empty", "not-executed", "later");
-        http.post("/v1/transfers", Bodies.transfer("bank", "frank", "50.00", "t-7")).expect(200);
+        http.post("/v1/transfers", Bodies.transfer("frank", "bank", "50.00", "t-6"))
+                .expect(200);
+        http.post("/v1/accounts/frank/close", "{}").problem(409, "account-not-empty", "not-executed", "later");
+        http.post("/v1/transfers", Bodies.transfer("bank", "frank", "50.00", "t-7"))
+                .expect(200);
         http.post("/v1/accounts/frank/close", "{}").expect(200).has("/state", "CLOSED");
         http.post("/v1/transfers", Bodies.transfer("bank", "frank", "1.00", "t-8"))
                 .problem(422, "destination-closed", "rejected", "new-id");
@@ -170,8 +168,7 @@ class WalletIT {
     void anAccountWithAnOverdraftLimitAndMetadataIsOpened() {
         http.put(
                         "/v1/accounts/grace",
-                        "{\"currency\":\"JPY\",\"overdraft_limit\":\"100\","
-                                + "\"metadata\":{\"team\":\"red\"}}")
+                        "{\"currency\":\"JPY\",\"overdraft_limit\":\"100\"," + "\"metadata\":{\"team\":\"red\"}}")
                 .expect(201)
                 .has("/available", "100")
                 .has("/metadata/team", "red");
@@ -189,19 +186,18 @@ class WalletIT {
         http.put("/v1/accounts/family:ann", Bodies.account("customer"))
                 .problem(400, "invalid-field", "not-executed", "never")
                 .has("/errors/0/pointer", "/affinity");
-        http.put("/v1/accounts/family:ann", Bodies.affineAccount("customer", "USD")).expect(201);
+        http.put("/v1/accounts/family:ann", Bodies.affineAccount("customer", "USD"))
+                .expect(201);
         http.get("/v1/accounts/family:ann").expect(200).has("/account_id", "family:ann");
         for (String bad : List.of("tab%09inside", "x".repeat(257))) {
             http.put("/v1/accounts/" + bad, Bodies.account("customer"))
                     .problem(400, "invalid-id", "not-executed", "never");
             for (String read : List.of("", "/balance")) {
-                http.get("/v1/accounts/" + bad + read)
-                        .problem(404, "account-not-found", "not-executed", "never");
+                http.get("/v1/accounts/" + bad + read).problem(404, "account-not-found", "not-executed", "never");
             }
             http.get("/v1/transfers/" + bad + "?from_account=bank")
                     .problem(404, "transfer-not-found", "not-executed", "never");
-            http.get("/v1/leaderboards/" + bad)
-                    .problem(404, "leaderboard-not-found", "not-executed", "never");
+            http.get("/v1/leaderboards/" + bad).problem(404, "leaderboard-not-found", "not-executed", "never");
         }
         for (String good : List.of("Ann%20Lee", "Zo%C3%AB", "ann%40example.org", "a%2Fb%7Cc")) {
             http.put("/v1/accounts/" + good, Bodies.account("customer")).expect(201);

@@ -45,13 +45,7 @@ final class Accidents {
     private boolean over;
     private boolean leavesBehind;
 
-    Accidents(
-            Scheduler scheduler,
-            Chance chance,
-            ClusterDrawn drawn,
-            Cluster cluster,
-            int lostMax,
-            Trace trace) {
+    Accidents(Scheduler scheduler, Chance chance, ClusterDrawn drawn, Cluster cluster, int lostMax, Trace trace) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.kinds = List.copyOf(drawn.kinds());
@@ -102,12 +96,14 @@ final class Accidents {
     void decay(Drawn drawn) {
         for (int i = 0; i < FLIPS; i++) {
             scheduler.after(
-                    chance.nanos(drawn.faultNanos()), () -> flip(chance.pick(unlucky).disk()));
+                    chance.nanos(drawn.faultNanos()),
+                    () -> flip(chance.pick(unlucky).disk()));
         }
     }
 
     private void flip(SimulatedDisk disk) {
-        List<String> files = disk.paths().stream().filter(path -> path.contains(".log")).toList();
+        List<String> files =
+                disk.paths().stream().filter(path -> path.contains(".log")).toList();
         if (files.size() > OPEN_SEGMENTS_MAX && !over) {
             String path = chance.pick(files.subList(0, files.size() - OPEN_SEGMENTS_MAX));
             int offset = chance.between(0, disk.content(path).bytes().length - 1);
@@ -204,18 +200,13 @@ final class Accidents {
     }
 
     private void isolateLeader() {
-        cluster.up()
-                .findFirst()
-                .flatMap(any -> cluster.decider(0))
-                .ifPresent(
-                        decider -> {
-                            List<NodeUnderTest> others = new ArrayList<>(cluster.nodes());
-                            others.removeIf(
-                                    node -> node.up().filter(up -> has(up, decider)).isPresent());
-                            List<NodeUnderTest> alone = new ArrayList<>(cluster.nodes());
-                            alone.removeAll(others);
-                            cut(alone, others, chance.percent(70));
-                        });
+        cluster.up().findFirst().flatMap(any -> cluster.decider(0)).ifPresent(decider -> {
+            List<NodeUnderTest> others = new ArrayList<>(cluster.nodes());
+            others.removeIf(node -> node.up().filter(up -> has(up, decider)).isPresent());
+            List<NodeUnderTest> alone = new ArrayList<>(cluster.nodes());
+            alone.removeAll(others);
+            cut(alone, others, chance.percent(70));
+        });
     }
 
     private static boolean has(Up process, Life replica) {

@@ -43,15 +43,8 @@ final class Cluster implements Caller.Site {
         this.network = new Network(scheduler, chance.fork(), drawn.weather());
         for (Drawn own : drawn.nodes()) {
             String name = own.first().node();
-            NodeUnderTest node =
-                    new NodeUnderTest(
-                            scheduler,
-                            chance.fork(),
-                            own,
-                            new Beside(name),
-                            lending,
-                            ledgers,
-                            trace.pen(name + " "));
+            NodeUnderTest node = new NodeUnderTest(
+                    scheduler, chance.fork(), own, new Beside(name), lending, ledgers, trace.pen(name + " "));
             nodes.add(node);
             network.add(node);
         }
@@ -74,11 +67,9 @@ final class Cluster implements Caller.Site {
     /** A replica of a partition that can be read, that of the leader if possible. */
     Optional<Life> holder(int partition) {
         return serving(partition)
-                .or(
-                        () ->
-                                up().flatMap(process -> process.own(partition).stream())
-                                        .filter(Life::canRead)
-                                        .findFirst());
+                .or(() -> up().flatMap(process -> process.own(partition).stream())
+                        .filter(Life::canRead)
+                        .findFirst());
     }
 
     Network network() {
@@ -104,7 +95,10 @@ final class Cluster implements Caller.Site {
 
     /** The node with a name. */
     NodeUnderTest node(String name) {
-        return nodes.stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+        return nodes.stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The processes that run. */
@@ -127,17 +121,10 @@ final class Cluster implements Caller.Site {
         for (int i = 0; i < ledgers.size(); i++) {
             int partition = i;
             long size = ledgers.get(i).size();
-            boolean complete =
-                    nodes.stream()
-                            .filter(node -> !gone.contains(node))
-                            .allMatch(
-                                    node ->
-                                            node.isReady()
-                                                    && node.up()
-                                                                    .orElseThrow()
-                                                                    .life(partition)
-                                                                    .committed()
-                                                            == size);
+            boolean complete = nodes.stream()
+                    .filter(node -> !gone.contains(node))
+                    .allMatch(node -> node.isReady()
+                            && node.up().orElseThrow().life(partition).committed() == size);
             if (!complete || decider(i).isEmpty()) {
                 return false;
             }
@@ -151,17 +138,12 @@ final class Cluster implements Caller.Site {
         for (NodeUnderTest node : nodes) {
             for (int i = 0; i < ledgers.size(); i++) {
                 int partition = i;
-                states.add(
-                        node.up()
-                                .flatMap(process -> process.own(partition))
-                                .map(
-                                        life ->
-                                                life.committed()
-                                                        + (life.leads()
-                                                                ? " leads"
-                                                                : " " + life.leader().orElse("?")))
-                                .map(text -> node.name() + "/" + (partition + 1) + " " + text)
-                                .orElse(node.name() + (node.isUp() ? " has none" : " is down")));
+                states.add(node.up()
+                        .flatMap(process -> process.own(partition))
+                        .map(life -> life.committed()
+                                + (life.leads() ? " leads" : " " + life.leader().orElse("?")))
+                        .map(text -> node.name() + "/" + (partition + 1) + " " + text)
+                        .orElse(node.name() + (node.isUp() ? " has none" : " is down")));
             }
         }
         return states;
@@ -213,15 +195,13 @@ final class Cluster implements Caller.Site {
         public void read(Consumer<Partition> task, Runnable otherwise) {
             decider(partition)
                     .ifPresentOrElse(
-                            life ->
-                                    life.confirm(
-                                            isNewest -> {
-                                                if (isNewest) {
-                                                    life.post(task);
-                                                } else {
-                                                    otherwise.run();
-                                                }
-                                            }),
+                            life -> life.confirm(isNewest -> {
+                                if (isNewest) {
+                                    life.post(task);
+                                } else {
+                                    otherwise.run();
+                                }
+                            }),
                             otherwise);
         }
     }

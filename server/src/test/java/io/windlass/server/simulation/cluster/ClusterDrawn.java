@@ -22,11 +22,7 @@ import java.util.function.UnaryOperator;
  * @param confirmed the percentage of reads that must not be stale
  */
 record ClusterDrawn(
-        boolean isSafety,
-        List<Drawn> nodes,
-        Network.Weather weather,
-        Set<AccidentKind> kinds,
-        int confirmed) {
+        boolean isSafety, List<Drawn> nodes, Network.Weather weather, Set<AccidentKind> kinds, int confirmed) {
     private static final int DRIFT_MAX = 5_000;
     private static final int PARTITIONS_MAX = 4;
 
@@ -42,11 +38,10 @@ record ClusterDrawn(
                 kinds.add(kind);
             }
         }
-        Network.Weather weather =
-                new Network.Weather(
-                        chance.between(50, 3_000) * 1_000L,
-                        chance.between(1, 400) * Scheduler.MILLI,
-                        chance.percent(50) ? 0 : chance.between(1, 100));
+        Network.Weather weather = new Network.Weather(
+                chance.between(50, 3_000) * 1_000L,
+                chance.between(1, 400) * Scheduler.MILLI,
+                chance.percent(50) ? 0 : chance.between(1, 100));
         boolean exact = chance.percent(50);
         Drawn all = all(chance, names, kinds.isEmpty());
         List<Drawn> nodes = new ArrayList<>();
@@ -58,8 +53,7 @@ record ClusterDrawn(
 
     /** A copy with {@code change} applied to the parameters of each node. */
     ClusterDrawn with(UnaryOperator<Drawn> change) {
-        return new ClusterDrawn(
-                isSafety, nodes.stream().map(change).toList(), weather, kinds, confirmed);
+        return new ClusterDrawn(isSafety, nodes.stream().map(change).toList(), weather, kinds, confirmed);
     }
 
     /** A copy with several partitions. */
@@ -70,20 +64,14 @@ record ClusterDrawn(
     private static Drawn all(Chance chance, List<String> names, boolean calm) {
         int segment = (16 << 10) << chance.between(0, 3);
         int frame = segment >> chance.between(2, 3);
-        LogSettings log =
-                new LogSettings("partitions/1", 1, segment, frame, frame * chance.between(1, 4));
-        Limits limits =
-                new Limits(
-                        chance.between(8, 64),
-                        chance.between(1, 30),
-                        frame / 2,
-                        chance.between(1, 3),
-                        chance.between(1, 5) * Scheduler.SECOND,
-                        new Limits.State(
-                                segment / 4,
-                                chance.between(10, 200),
-                                Long.MAX_VALUE,
-                                new Limits.Ids(50, 20)));
+        LogSettings log = new LogSettings("partitions/1", 1, segment, frame, frame * chance.between(1, 4));
+        Limits limits = new Limits(
+                chance.between(8, 64),
+                chance.between(1, 30),
+                frame / 2,
+                chance.between(1, 3),
+                chance.between(1, 5) * Scheduler.SECOND,
+                new Limits.State(segment / 4, chance.between(10, 200), Long.MAX_VALUE, new Limits.Ids(50, 20)));
         return new Drawn(
                 chance.percent(70) ? 1 : chance.between(2, PARTITIONS_MAX),
                 new RaftSettings(names.get(0), names, log, chance.between(3, 30)),

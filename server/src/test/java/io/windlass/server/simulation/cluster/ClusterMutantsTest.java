@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ClusterMutantsTest {
     private static final int SEEDS_MAX = 1_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /**
      * The entry point into the mutant's class loader, which shares only JDK types with the caller.
@@ -36,28 +37,12 @@ class ClusterMutantsTest {
     @TestFactory
     Stream<DynamicTest> plantedBugsOfMoves() {
         return ClusterMutants.OF_MOVES.stream()
-                .map(
-                        planted ->
-                                planted.mutant()
-                                        .test(
-                                                planted.name(),
-                                                "",
-                                                directory,
-                                                MovingSeeds.class,
-                                                SEEDS_MAX));
+                .map(planted -> planted.mutant().test(planted.name(), "", directory, MovingSeeds.class, SEEDS_MAX));
     }
 
     @TestFactory
     Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()
-                .map(
-                        planted ->
-                                planted.mutant()
-                                        .test(
-                                                planted.name(),
-                                                "",
-                                                directory,
-                                                Seeds.class,
-                                                SEEDS_MAX));
+                .map(planted -> planted.mutant().test(planted.name(), "", directory, Seeds.class, SEEDS_MAX));
     }
 }

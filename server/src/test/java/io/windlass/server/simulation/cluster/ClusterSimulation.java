@@ -51,11 +51,8 @@ final class ClusterSimulation {
         for (int number = 1; number <= each.partitions(); number++) {
             ledgers.add(new Ledger(number, shared, crossings));
         }
-        this.cluster =
-                new Cluster(
-                        scheduler, chance.fork(), drawn, new SameFeatures(lending), ledgers, trace);
-        this.accidents =
-                new Accidents(scheduler, chance.fork(), drawn, cluster, (size - 1) / 2, trace);
+        this.cluster = new Cluster(scheduler, chance.fork(), drawn, new SameFeatures(lending), ledgers, trace);
+        this.accidents = new Accidents(scheduler, chance.fork(), drawn, cluster, (size - 1) / 2, trace);
         this.answers = new Answers(ledgers, () -> false);
         Router router = new Router(chance.fork(), cluster, ledgers, drawn.confirmed());
         Names names = new Names(each.partitions(), each.accounts());
@@ -67,8 +64,7 @@ final class ClusterSimulation {
             clients.add(new Client(name, scheduler, own, each, habits, router, answers, trace));
         }
         if (Drawn.hasDeals(seed)) {
-            clients.add(
-                    Client.dealing(scheduler, chance.fork(), each, names, router, answers, trace));
+            clients.add(Client.dealing(scheduler, chance.fork(), each, names, router, answers, trace));
         }
     }
 
@@ -85,10 +81,8 @@ final class ClusterSimulation {
             }
             answers.end();
         } catch (RuntimeException | Error e) {
-            failure =
-                    Optional.of(
-                            new Result.Circumstances(drawn, accidents.happened(), trace)
-                                    .report("--seed " + seed + " --nodes " + size(), e));
+            failure = Optional.of(new Result.Circumstances(drawn, accidents.happened(), trace)
+                    .report("--seed " + seed + " --nodes " + size(), e));
         }
         int boots = cluster.nodes().stream().mapToInt(NodeUnderTest::boots).sum();
         long events = ledgers.stream().mapToLong(Ledger::size).sum();
@@ -115,24 +109,17 @@ final class ClusterSimulation {
         accidents.end(true);
         // Clients that fill logs have many more calls to make.
         long until = scheduler.now() + PATIENCE_NANOS * (hasEndingLogs() ? 4 : 1);
-        while (!clients.stream().allMatch(Client::isDone)
-                || !crossings.areOver()
-                || !cluster.isAlike()) {
+        while (!clients.stream().allMatch(Client::isDone) || !crossings.areOver() || !cluster.isAlike()) {
             scheduler.step();
             if (scheduler.now() > until) {
                 boolean waits = !clients.stream().allMatch(Client::isDone);
-                String what =
-                        waits
-                                ? "a client still waits"
-                                : crossings.areOver()
-                                        ? "the replicas are not alike"
-                                        : "I18: stays open: " + crossings;
+                String what = waits
+                        ? "a client still waits"
+                        : crossings.areOver() ? "the replicas are not alike" : "I18: stays open: " + crossings;
                 throw new Violation("liveness: " + what + ": " + cluster.state());
             }
         }
-        cluster.nodes().stream()
-                .filter(NodeUnderTest::isReady)
-                .forEach(node -> Settlement.check(node, ledgers));
+        cluster.nodes().stream().filter(NodeUnderTest::isReady).forEach(node -> Settlement.check(node, ledgers));
         awaitRepairs(until);
     }
 

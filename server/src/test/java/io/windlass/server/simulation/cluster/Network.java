@@ -98,7 +98,9 @@ final class Network {
 
         @Override
         public boolean isReachable(String target) {
-            return !target.equals(node) && nodes.get(target).isUp() && !way(node, target).isCut();
+            return !target.equals(node)
+                    && nodes.get(target).isUp()
+                    && !way(node, target).isCut();
         }
 
         @Override

@@ -48,12 +48,7 @@ final class Operator {
     /**
      * @param counts the numbers of replicas to choose from
      */
-    Operator(
-            Scheduler scheduler,
-            Chance chance,
-            Cluster cluster,
-            Accidents accidents,
-            List<Integer> counts) {
+    Operator(Scheduler scheduler, Chance chance, Cluster cluster, Accidents accidents, List<Integer> counts) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.cluster = cluster;
@@ -103,17 +98,11 @@ final class Operator {
                 votersMin = Math.min(votersMin, ACTIVE_MIN - 1);
                 cluster.up()
                         .findFirst()
-                        .ifPresent(
-                                up ->
-                                        up.holdings()
-                                                .agent()
-                                                .edit(
-                                                        view ->
-                                                                Planner.remove(
-                                                                        view.placement(),
-                                                                        node.name(),
-                                                                        view::isUsable),
-                                                        isDone -> {}));
+                        .ifPresent(up -> up.holdings()
+                                .agent()
+                                .edit(
+                                        view -> Planner.remove(view.placement(), node.name(), view::isUsable),
+                                        isDone -> {}));
             }
         }
         scheduler.after(Scheduler.SECOND, this::end);
@@ -121,8 +110,10 @@ final class Operator {
 
     /** A leader that is to leave waits for a successor whose clock is right. */
     private void setClocks() {
-        List<SimulatedClock> clocks = cluster.nodes().stream().map(NodeUnderTest::clock).toList();
-        long latest = clocks.stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
+        List<SimulatedClock> clocks =
+                cluster.nodes().stream().map(NodeUnderTest::clock).toList();
+        long latest =
+                clocks.stream().mapToLong(SimulatedClock::epochNanos).max().orElseThrow();
         clocks.forEach(clock -> clock.jump(latest - clock.epochNanos()));
     }
 
@@ -143,29 +134,24 @@ final class Operator {
                 return Optional.of(node.name() + " sees " + placement + " and " + view.reports());
             }
             for (Ledger ledger : ledgers) {
-                boolean isWanted =
-                        placement
-                                .of(ledger.partition())
-                                .filter(place -> place.names(node.name()))
-                                .isPresent();
+                boolean isWanted = placement
+                        .of(ledger.partition())
+                        .filter(place -> place.names(node.name()))
+                        .isPresent();
                 String files = "partitions/" + ledger.partition();
                 Optional<Life> own = node.up().orElseThrow().own(ledger.partition() - 1);
-                boolean isDone =
-                        isWanted
-                                ? own.filter(life -> life.committed() == ledger.size()).isPresent()
-                                : own.isEmpty()
-                                        && node.disk().paths().stream()
-                                                .noneMatch(path -> path.contains(files));
+                boolean isDone = isWanted
+                        ? own.filter(life -> life.committed() == ledger.size()).isPresent()
+                        : own.isEmpty() && node.disk().paths().stream().noneMatch(path -> path.contains(files));
                 if (!isDone || view.leader(ledger.partition()).isEmpty()) {
-                    return Optional.of(
-                            "partition "
-                                    + ledger.partition()
-                                    + " on "
-                                    + node.name()
-                                    + " in "
-                                    + placement
-                                    + " and "
-                                    + view.reports());
+                    return Optional.of("partition "
+                            + ledger.partition()
+                            + " on "
+                            + node.name()
+                            + " in "
+                            + placement
+                            + " and "
+                            + view.reports());
                 }
             }
         }
@@ -181,8 +167,7 @@ final class Operator {
         List<String> names = cluster.nodes().stream().map(NodeUnderTest::name).toList();
         String zone = names.size() > 4 ? "z" + names.indexOf(name) % 3 : "";
         return new Neighbours.Placing(
-                new PlacementSettings(
-                        name, zone, "", "", names, settings.get(name), bytesPerSecond, List.of()),
+                new PlacementSettings(name, zone, "", "", names, settings.get(name), bytesPerSecond, List.of()),
                 cluster::holder,
                 this::check,
                 () -> accidents.mayInterrupt(node),
@@ -194,11 +179,9 @@ final class Operator {
         if (lead.voters().size() < votersMin - (accidents.losesDisks() ? 1 : 0)) {
             String what = "placement: partition " + partition + " is left with " + lead.voters();
             // The future that reports a lead would swallow an exception.
-            scheduler.after(
-                    0,
-                    () -> {
-                        throw new Violation(what);
-                    });
+            scheduler.after(0, () -> {
+                throw new Violation(what);
+            });
         }
     }
 
@@ -224,26 +207,22 @@ final class Operator {
             String leaving = chance.pick(cluster.nodes()).name();
             accidents.note("the removal of " + leaving + " at " + asked.name());
             agent.edit(
-                    view ->
-                            view.placement().nodesIn(State.ACTIVE).size() > ACTIVE_MIN
-                                    ? Planner.remove(view.placement(), leaving, view::isUsable)
-                                    : view.placement(),
+                    view -> view.placement().nodesIn(State.ACTIVE).size() > ACTIVE_MIN
+                            ? Planner.remove(view.placement(), leaving, view::isUsable)
+                            : view.placement(),
                     isDone -> {});
         }
     }
 
     private void removed(NodeUnderTest node) {
         Up process = node.up().orElseThrow();
-        scheduler.after(
-                0,
-                () -> {
-                    if (process.isRunning()) {
-                        accidents.note(
-                                node.name() + " has left, and comes again with an empty disk");
-                        node.end(false);
-                        node.wipe();
-                        scheduler.after(chance.nanos(Scheduler.SECOND), () -> cluster.boot(node));
-                    }
-                });
+        scheduler.after(0, () -> {
+            if (process.isRunning()) {
+                accidents.note(node.name() + " has left, and comes again with an empty disk");
+                node.end(false);
+                node.wipe();
+                scheduler.after(chance.nanos(Scheduler.SECOND), () -> cluster.boot(node));
+            }
+        });
     }
 }

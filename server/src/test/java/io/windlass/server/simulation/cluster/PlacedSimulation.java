@@ -66,15 +66,9 @@ final class PlacedSimulation implements Stage {
         this.cluster = new Cluster(scheduler, chance.fork(), drawn, lending, ledgers, trace);
         // With fewer than three replicas, the loss of a disk would be the loss of a majority.
         boolean losesDisks = chance.percent(60);
-        this.accidents =
-                new Accidents(scheduler, chance.fork(), drawn, cluster, losesDisks ? 1 : 0, trace);
-        this.operator =
-                new Operator(
-                        scheduler,
-                        chance.fork(),
-                        cluster,
-                        accidents,
-                        losesDisks ? List.of(3, 3, 4) : List.of(1, 1, 2, 3));
+        this.accidents = new Accidents(scheduler, chance.fork(), drawn, cluster, losesDisks ? 1 : 0, trace);
+        this.operator = new Operator(
+                scheduler, chance.fork(), cluster, accidents, losesDisks ? List.of(3, 3, 4) : List.of(1, 1, 2, 3));
         this.errands = new Errands(scheduler, chance.fork(), cluster, each.partitions(), trace);
     }
 
@@ -89,8 +83,7 @@ final class PlacedSimulation implements Stage {
     private SameFeatures lending() {
         Lending honest = new Lending.Honest();
         if (hasBuyers()) {
-            return new SameFeatures(
-                    honest, PaymentSimulation.features(chance.fork(), chance.percent(50)));
+            return new SameFeatures(honest, PaymentSimulation.features(chance.fork(), chance.percent(50)));
         }
         return seed % HOTEL_EVERY == 0 ? SameFeatures.ofMoney(honest) : new SameFeatures(honest);
     }
@@ -103,9 +96,7 @@ final class PlacedSimulation implements Stage {
             case 1 -> usual.endingSoon();
             case 11 -> usual.archiving();
             default ->
-                    Drawn.hasDeals(seed) || seed % HOTEL_EVERY == 0
-                            ? usual.across().fittingGroups()
-                            : usual;
+                Drawn.hasDeals(seed) || seed % HOTEL_EVERY == 0 ? usual.across().fittingGroups() : usual;
         };
     }
 
@@ -121,10 +112,8 @@ final class PlacedSimulation implements Stage {
                 runWallet();
             }
         } catch (RuntimeException | Error e) {
-            failure =
-                    Optional.of(
-                            new Result.Circumstances(drawn, accidents.happened(), trace)
-                                    .report("--seed " + seed + " moves", e));
+            failure = Optional.of(new Result.Circumstances(drawn, accidents.happened(), trace)
+                    .report("--seed " + seed + " moves", e));
         }
         int boots = cluster.nodes().stream().mapToInt(NodeUnderTest::boots).sum();
         return new Result(
@@ -147,16 +136,13 @@ final class PlacedSimulation implements Stage {
             clients.add(new Client("c" + i, scheduler, own, each, habits, router, answers, trace));
         }
         if (Drawn.hasDeals(seed)) {
-            clients.add(
-                    Client.dealing(scheduler, chance.fork(), each, names, router, answers, trace));
+            clients.add(Client.dealing(scheduler, chance.fork(), each, names, router, answers, trace));
         }
         beginFaults();
         boot();
         clients.forEach(Client::think);
         recover();
-        cluster.nodes().stream()
-                .filter(NodeUnderTest::isReady)
-                .forEach(node -> Settlement.check(node, ledgers));
+        cluster.nodes().stream().filter(NodeUnderTest::isReady).forEach(node -> Settlement.check(node, ledgers));
         answers.end();
     }
 
@@ -209,12 +195,7 @@ final class PlacedSimulation implements Stage {
         for (Optional<String> open = unfinished(); open.isPresent(); open = unfinished()) {
             if (scheduler.now() > until) {
                 throw new Violation(
-                        "liveness: "
-                                + open.get()
-                                + ": "
-                                + cluster.state()
-                                + " "
-                                + operator.unfinished(ledgers));
+                        "liveness: " + open.get() + ": " + cluster.state() + " " + operator.unfinished(ledgers));
             }
             long next = scheduler.now() + 100 * Scheduler.MILLI;
             while (scheduler.now() < next) {
@@ -232,8 +213,6 @@ final class PlacedSimulation implements Stage {
         if (!clients.stream().allMatch(Client::isDone) || !errands.areDone()) {
             return Optional.of("a client still waits");
         }
-        return crossings.areOver()
-                ? operator.unfinished(ledgers)
-                : Optional.of("I18: stays open: " + crossings);
+        return crossings.areOver() ? operator.unfinished(ledgers) : Optional.of("I18: stays open: " + crossings);
     }
 }

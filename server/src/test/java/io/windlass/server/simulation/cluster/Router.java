@@ -67,10 +67,7 @@ final class Router implements Service {
     }
 
     @Override
-    public void send(
-            Batch batch,
-            BiConsumer<Map<Parcel, Told>, Up> onPart,
-            Consumer<Unavailable> onRefusal) {
+    public void send(Batch batch, BiConsumer<Map<Parcel, Told>, Up> onPart, Consumer<Unavailable> onRefusal) {
         int home = home(batch.parcels().get(0).call());
         decider(home)
                 .send(
@@ -85,8 +82,7 @@ final class Router implements Service {
                         });
     }
 
-    private void confirm(
-            Call call, int home, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal) {
+    private void confirm(Call call, int home, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal) {
         NodeUnderTest node = anyone();
         if (!node.isReady()) {
             onRefusal.accept(new Unavailable(Reason.STARTING, "not ready"));
@@ -94,22 +90,21 @@ final class Router implements Service {
         }
         long known = ledgers.get(home).size();
         Life life = node.up().orElseThrow().life(home);
-        life.confirm(
-                sure -> {
-                    if (sure) {
-                        Violation.unless(
-                                life.committed() >= known,
-                                "an old read: confirmed at "
-                                        + life.committed()
-                                        + " on "
-                                        + node.name()
-                                        + " when there was "
-                                        + known);
-                        node.call(call, onReply, onRefusal);
-                    } else {
-                        onRefusal.accept(new Unavailable(Reason.NO_LEADER, "not confirmed"));
-                    }
-                });
+        life.confirm(sure -> {
+            if (sure) {
+                Violation.unless(
+                        life.committed() >= known,
+                        "an old read: confirmed at "
+                                + life.committed()
+                                + " on "
+                                + node.name()
+                                + " when there was "
+                                + known);
+                node.call(call, onReply, onRefusal);
+            } else {
+                onRefusal.accept(new Unavailable(Reason.NO_LEADER, "not confirmed"));
+            }
+        });
     }
 
     private void learn(int home, boolean refused, Up from) {

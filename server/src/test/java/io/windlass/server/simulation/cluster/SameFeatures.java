@@ -25,7 +25,9 @@ record SameFeatures(Lending lending, List<Feature<?>> features) implements Lendi
     static SameFeatures ofMoney(Lending lending) {
         return new SameFeatures(
                 lending,
-                lending.features().stream().filter(one -> one.group().equals("money")).toList());
+                lending.features().stream()
+                        .filter(one -> one.group().equals("money"))
+                        .toList());
     }
 
     @Override

@@ -21,26 +21,21 @@ public final class SimulationMain {
     public static void main(String[] all) throws InterruptedException {
         String[] arguments =
                 Stream.of(all).filter(word -> !word.equals("moves")).toArray(String[]::new);
-        Map<String, Long> options =
-                new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
+        Map<String, Long> options = new HashMap<>(Map.of("--seeds", 1L, "--seed", 1L, "--nodes", 1L));
         boolean isPayments = arguments.length > 0 && arguments[0].equals("payments");
         boolean hasMoves = arguments.length < all.length;
         for (int i = isPayments ? 1 : 0; i < arguments.length; i += 2) {
             if (!options.containsKey(arguments[i]) || i + 1 == arguments.length) {
-                System.err.println(
-                        "usage: [payments | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
+                System.err.println("usage: [payments | moves] --seeds N [--seed FIRST] [--nodes COUNT]");
                 System.exit(2);
             }
             options.put(arguments[i], Long.valueOf(arguments[i + 1]));
         }
         int nodes = options.get("--nodes").intValue();
-        SeedRuns runs =
-                new SeedRuns(
-                        hasMoves
-                                ? PlacedSimulation::run
-                                : seed -> isPayments ? payments(seed) : kernel(seed, nodes),
-                        options.get("--seed"),
-                        options.get("--seeds"));
+        SeedRuns runs = new SeedRuns(
+                hasMoves ? PlacedSimulation::run : seed -> isPayments ? payments(seed) : kernel(seed, nodes),
+                options.get("--seed"),
+                options.get("--seeds"));
         System.exit(runs.run() ? 0 : 1);
     }
 
@@ -52,7 +47,6 @@ public final class SimulationMain {
 
     private static Result payments(long seed) {
         PaymentRun.Summary run = PaymentRun.of(seed);
-        return new Result(
-                seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
+        return new Result(seed, run.digest(), run.nanos(), run.events(), 1 + run.kills(), run.failure());
     }
 }

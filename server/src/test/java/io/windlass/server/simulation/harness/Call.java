@@ -84,8 +84,7 @@ public record Call(String endpoint, Map<String, Object> fields) implements Wish 
         if (!isStriped() || !(is(TRANSFER) || is(GROUP))) {
             return deciding();
         }
-        Map<?, ?> first =
-                fields.get("legs") instanceof List<?> legs ? (Map<?, ?>) legs.get(0) : fields;
+        Map<?, ?> first = fields.get("legs") instanceof List<?> legs ? (Map<?, ?>) legs.get(0) : fields;
         if (first.containsKey("hold_id")) {
             return deciding();
         }

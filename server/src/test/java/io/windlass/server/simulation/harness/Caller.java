@@ -42,8 +42,7 @@ public final class Caller {
     public void ask(Feature<?> feature, Call call, Consumer<Answer> then) {
         ask(
                 (lives, onReply) ->
-                        new Door<>(feature, lives, lives)
-                                .call(lives.get(0).shared(), call, onReply),
+                        new Door<>(feature, lives, lives).call(lives.get(0).shared(), call, onReply),
                 then);
     }
 
@@ -68,20 +67,17 @@ public final class Caller {
             return;
         }
 
-        call.accept(
-                lives,
-                reply -> {
-                    if (isOpen(reply.answer())) {
-                        scheduler.after(chance.nanos(PAUSE_NANOS), () -> again(own, call, then));
-                    } else if (!isDone) {
-                        isDone = true;
-                        then.accept(reply.answer());
-                    }
-                });
+        call.accept(lives, reply -> {
+            if (isOpen(reply.answer())) {
+                scheduler.after(chance.nanos(PAUSE_NANOS), () -> again(own, call, then));
+            } else if (!isDone) {
+                isDone = true;
+                then.accept(reply.answer());
+            }
+        });
     }
 
-    private void again(
-            int own, BiConsumer<List<Life>, Consumer<Reply>> call, Consumer<Answer> then) {
+    private void again(int own, BiConsumer<List<Life>, Consumer<Reply>> call, Consumer<Answer> then) {
         if (own == attempt) {
             ask(call, then);
         }
@@ -89,7 +85,6 @@ public final class Caller {
 
     private static boolean isOpen(Answer answer) {
         return answer instanceof Unavailable
-                || (answer instanceof Answer.Accepted accepted
-                        && accepted.success() == Answer.Success.PENDING);
+                || (answer instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.PENDING);
     }
 }

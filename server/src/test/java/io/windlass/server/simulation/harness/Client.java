@@ -120,13 +120,10 @@ public final class Client {
 
     private void send(Batch batch, int number, int own) {
         batch.parcels().forEach(parcel -> answers.sent(parcel.call()));
-        service.send(
-                batch,
-                (part, from) -> told(part, number, own, from),
-                refusal -> {
-                    batch.parcels().forEach(one -> answers.unavailable(one.call(), refusal));
-                    again(number, chance.nanos(BACKOFF_NANOS_MAX));
-                });
+        service.send(batch, (part, from) -> told(part, number, own, from), refusal -> {
+            batch.parcels().forEach(one -> answers.unavailable(one.call(), refusal));
+            again(number, chance.nanos(BACKOFF_NANOS_MAX));
+        });
     }
 
     private void answered(Call call, int number, int own, Reply reply, Up from) {
@@ -144,12 +141,11 @@ public final class Client {
     private void told(Map<Parcel, Told> part, int number, int own, Up from) {
         trace.add(name + " is told " + part.values());
         List<Parcel> settled = new ArrayList<>();
-        part.forEach(
-                (parcel, told) -> {
-                    if (answers.isFinal(parcel, told, from)) {
-                        settled.add(parcel);
-                    }
-                });
+        part.forEach((parcel, told) -> {
+            if (answers.isFinal(parcel, told, from)) {
+                settled.add(parcel);
+            }
+        });
         if (settled.size() < part.size()) {
             again(number, chance.nanos(BACKOFF_NANOS_MAX));
         }
@@ -164,12 +160,10 @@ public final class Client {
 
     /** Sends again later, unless there was an answer or another attempt by then. */
     private void again(int number, long nanos) {
-        scheduler.after(
-                nanos,
-                () -> {
-                    if (attempt == number) {
-                        send();
-                    }
-                });
+        scheduler.after(nanos, () -> {
+            if (attempt == number) {
+                send();
+            }
+        });
     }
 }

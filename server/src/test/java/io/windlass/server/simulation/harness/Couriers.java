@@ -25,23 +25,20 @@ import java.util.function.Consumer;
  * @param features of every partition
  * @param deciders where each partition is decided
  */
-record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.Post> deciders)
-        implements Carrier {
+record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.Post> deciders) implements Carrier {
     /** Starts checking the partition after each commit. */
     void begin(Clock clock) {
-        List<Consumer<Partition>> couriers =
-                features.stream()
-                        .filter(ChannelFeature.class::isInstance)
-                        .map(feature -> courier((ChannelFeature<?>) feature, clock))
-                        .toList();
+        List<Consumer<Partition>> couriers = features.stream()
+                .filter(ChannelFeature.class::isInstance)
+                .map(feature -> courier((ChannelFeature<?>) feature, clock))
+                .toList();
         List<JobRunner<?>> jobs = new ArrayList<>();
         features.forEach(feature -> jobs.add(new JobRunner<>(feature, clock, refusal -> {})));
-        life.whenCommitted(
-                here -> {
-                    jobs.forEach(runner -> runner.poll(here));
-                    couriers.forEach(courier -> courier.accept(here));
-                    features.forEach(feature -> submitDue(here, feature, clock.epochNanos()));
-                });
+        life.whenCommitted(here -> {
+            jobs.forEach(runner -> runner.poll(here));
+            couriers.forEach(courier -> courier.accept(here));
+            features.forEach(feature -> submitDue(here, feature, clock.epochNanos()));
+        });
     }
 
     private static <S> void submitDue(Partition partition, Feature<S> feature, long now) {
@@ -55,35 +52,27 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
                 done -> due.forEach(command -> partition.submit(feature, command, reply -> {})));
     }
 
-    private <S extends ChannelState> Consumer<Partition> courier(
-            ChannelFeature<S> feature, Clock clock) {
+    private <S extends ChannelState> Consumer<Partition> courier(ChannelFeature<S> feature, Clock clock) {
         return new Courier<>(feature, () -> features, this, clock)::look;
     }
 
     @Override
     public <S> void carry(
-            int partition,
-            Feature<S> feature,
-            List<Command<S>> messages,
-            Consumer<List<Reply>> onReplies) {
+            int partition, Feature<S> feature, List<Command<S>> messages, Consumer<List<Reply>> onReplies) {
         Reply[] replies = new Reply[messages.size()];
         int[] open = {messages.size()};
-        Consumer<Partition> task =
-                there -> {
-                    for (int i = 0; i < replies.length; i++) {
-                        int index = i;
-                        there.submit(
-                                feature,
-                                messages.get(i),
-                                reply -> {
-                                    replies[index] = reply;
-                                    open[0]--;
-                                    if (open[0] == 0) {
-                                        life.post(here -> onReplies.accept(List.of(replies)));
-                                    }
-                                });
+        Consumer<Partition> task = there -> {
+            for (int i = 0; i < replies.length; i++) {
+                int index = i;
+                there.submit(feature, messages.get(i), reply -> {
+                    replies[index] = reply;
+                    open[0]--;
+                    if (open[0] == 0) {
+                        life.post(here -> onReplies.accept(List.of(replies)));
                     }
-                };
+                });
+            }
+        };
         if (!deciders.get(partition - 1).post(task)) {
             onReplies.accept(List.of());
         }

@@ -68,7 +68,8 @@ final class Decay {
 
     /** Prefers log segments to the many small files. */
     private String pick() {
-        List<String> logs = disk.paths().stream().filter(path -> path.endsWith(".log")).toList();
+        List<String> logs =
+                disk.paths().stream().filter(path -> path.endsWith(".log")).toList();
         return chance.pick(chance.percent(50) && !logs.isEmpty() ? logs : disk.paths());
     }
 

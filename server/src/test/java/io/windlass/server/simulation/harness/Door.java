@@ -66,32 +66,23 @@ final class Door<S> {
         }
         Endpoint<S> endpoint = endpoints.get(call.endpoint());
         Request request = good(ReadRequest.read(0, shared, endpoint.fields(), call.fields()), call);
-        if (endpoint.verb() instanceof Verb.Submit<S>
-                || call.endpoint().startsWith("POST /v1/accounts/")) {
+        if (endpoint.verb() instanceof Verb.Submit<S> || call.endpoint().startsWith("POST /v1/accounts/")) {
             Verb.Intent<S> intent = intent(endpoint.verb(), request, call).in(lives.size(), 1);
             // A change of stripes waits for none, so that transfers race with it. Groups with hold
             // legs run without their plan, since the model knows no leg that funds another.
-            boolean isPlanned =
-                    call.is(Call.OPEN)
-                            ? call.isStriped()
-                            : call.is(Call.TRANSFER)
-                                    || (call.is(Call.GROUP)
-                                            && !call.text("legs").contains("hold_id"));
+            boolean isPlanned = call.is(Call.OPEN)
+                    ? call.isStriped()
+                    : call.is(Call.TRANSFER)
+                            || (call.is(Call.GROUP) && !call.text("legs").contains("hold_id"));
             if (isPlanned && lives.size() > 1 && intent.spread().isPresent()) {
-                run(
-                        intent.spread().get().apply(1).begin(lives.size()),
-                        Reply.of(Unavailable.FAILED),
-                        onReply);
+                run(intent.spread().get().apply(1).begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
                 return;
             }
             Consumer<Reply> then =
-                    intent.route().target() == Route.Target.SHARED
-                            ? reply -> everywhere(reply, onReply)
-                            : onReply;
+                    intent.route().target() == Route.Target.SHARED ? reply -> everywhere(reply, onReply) : onReply;
             deliver(
                     intent.route(),
-                    partition ->
-                            partition.submit(feature, Upgrading.sometimes(intent.command()), then),
+                    partition -> partition.submit(feature, Upgrading.sometimes(intent.command()), then),
                     onReply);
         } else if (endpoint.verb() instanceof Verb.Run<S> planned) {
             run(good(planned.reader().read(request), call), onReply);
@@ -108,8 +99,7 @@ final class Door<S> {
     /** The plan of a change of an account has one step, unless it has a precondition. */
     private Verb.Intent<S> intent(Verb<S> verb, Request request, Call call) {
         return verb instanceof Verb.Run<S> planned
-                ? ((Plan.Execute<S>) good(planned.reader().read(request), call).begin(lives.size()))
-                        .intent()
+                ? ((Plan.Execute<S>) good(planned.reader().read(request), call).begin(lives.size())).intent()
                 : good(((Verb.Submit<S>) verb).reader().read(request), call);
     }
 
@@ -126,53 +116,30 @@ final class Door<S> {
             ask(
                     query.asking(),
                     lives instanceof Holdings,
-                    reply ->
-                            run(
-                                    query.then().apply(reply.answer()),
-                                    last.positions().isEmpty() ? reply : last,
-                                    onReply));
+                    reply -> run(
+                            query.then().apply(reply.answer()), last.positions().isEmpty() ? reply : last, onReply));
         } else if (step instanceof Plan.Execute<S> execute) {
             Verb.Intent<S> intent = execute.intent().in(lives.size(), 1);
             // A claim that follows the command of a call is no part of its answer.
             boolean isClaim = ClaimIds.class.isInstance(intent.command());
-            Consumer<Reply> then =
-                    reply ->
-                            run(
-                                    execute.then().apply(reply.answer()),
-                                    isClaim ? last : reply,
-                                    onReply);
+            Consumer<Reply> then = reply -> run(execute.then().apply(reply.answer()), isClaim ? last : reply, onReply);
             deliver(
                     intent.route(),
-                    partition ->
-                            partition.submit(feature, Upgrading.sometimes(intent.command()), then),
+                    partition -> partition.submit(feature, Upgrading.sometimes(intent.command()), then),
                     onReply);
         } else if (step instanceof Plan.Submit<S> submit) {
             deciders.get(submit.partition())
-                    .post(
-                            partition ->
-                                    partition.submit(
-                                            feature,
-                                            submit.command(),
-                                            reply ->
-                                                    run(
-                                                            submit.then().apply(reply.answer()),
-                                                            last,
-                                                            onReply)));
+                    .post(partition -> partition.submit(
+                            feature,
+                            submit.command(),
+                            reply -> run(submit.then().apply(reply.answer()), last, onReply)));
         } else if (step instanceof Plan.Reserve<S> reserve) {
             run(reserve.then().get(), last, onReply);
         } else if (step instanceof Plan.Ask<S> ask) {
-            ask(
-                    new TreeMap<>(ask.questions()),
-                    answer -> run(ask.then().apply(answer), last, onReply));
+            ask(new TreeMap<>(ask.questions()), answer -> run(ask.then().apply(answer), last, onReply));
         } else {
-            Answer answer =
-                    step instanceof Plan.Retry<S> retry
-                            ? retry.otherwise()
-                            : ((Plan.Done<S>) step).answer();
-            onReply.accept(
-                    answer.equals(last.answer())
-                            ? last
-                            : new Reply(answer, last.positions(), false));
+            Answer answer = step instanceof Plan.Retry<S> retry ? retry.otherwise() : ((Plan.Done<S>) step).answer();
+            onReply.accept(answer.equals(last.answer()) ? last : new Reply(answer, last.positions(), false));
         }
     }
 
@@ -185,27 +152,18 @@ final class Door<S> {
         }
         deciders.get(next.getKey())
                 .read(
-                        partition ->
-                                partition.ask(
-                                        feature,
-                                        next.getValue(),
-                                        reply -> {
-                                            if (reply.isAccepted()) {
-                                                ask(questions, then);
-                                            } else {
-                                                then.accept(reply.answer());
-                                            }
-                                        }),
+                        partition -> partition.ask(feature, next.getValue(), reply -> {
+                            if (reply.isAccepted()) {
+                                ask(questions, then);
+                            } else {
+                                then.accept(reply.answer());
+                            }
+                        }),
                         () -> then.accept(Unavailable.FAILED));
     }
 
     /** Asks the partitions from {@code index} on, in rounds; {@code last} is the newest reply. */
-    private void gather(
-            Verb.Gathering<S> gathering,
-            boolean isNewest,
-            int index,
-            Reply last,
-            Consumer<Reply> onReply) {
+    private void gather(Verb.Gathering<S> gathering, boolean isNewest, int index, Reply last, Consumer<Reply> onReply) {
         if (index == lives.size()) {
             gathering
                     .answer()
@@ -215,24 +173,18 @@ final class Door<S> {
         } else if (!gathering.asks(index, lives.size())) {
             gather(gathering, isNewest, index + 1, last, onReply);
         } else {
-            Consumer<Reply> next =
-                    reply -> {
-                        if (reply.isAccepted()) {
-                            gather(gathering, isNewest, index + 1, reply, onReply);
-                        } else {
-                            onReply.accept(reply);
-                        }
-                    };
-            read(
-                    index,
-                    isNewest,
-                    partition -> partition.ask(feature, gathering.question(index), next),
-                    onReply);
+            Consumer<Reply> next = reply -> {
+                if (reply.isAccepted()) {
+                    gather(gathering, isNewest, index + 1, reply, onReply);
+                } else {
+                    onReply.accept(reply);
+                }
+            };
+            read(index, isNewest, partition -> partition.ask(feature, gathering.question(index), next), onReply);
         }
     }
 
-    private void read(
-            int index, boolean isNewest, Consumer<Partition> task, Consumer<Reply> onReply) {
+    private void read(int index, boolean isNewest, Consumer<Partition> task, Consumer<Reply> onReply) {
         if (isNewest) {
             deciders.get(index).read(task, () -> onReply.accept(Reply.of(Unavailable.FAILED)));
         } else {
@@ -252,8 +204,7 @@ final class Door<S> {
         inquiry.route()
                 .partition(lives.size())
                 .ifPresentOrElse(
-                        index -> read(index, isNewest, task, onReply),
-                        () -> deliver(inquiry.route(), task, onReply));
+                        index -> read(index, isNewest, task, onReply), () -> deliver(inquiry.route(), task, onReply));
     }
 
     int send(Batch batch, Consumer<Map<Parcel, Told>> onPart) {
@@ -263,8 +214,7 @@ final class Door<S> {
     private void deliver(Route route, Consumer<Partition> task, Consumer<Reply> onReply) {
         OptionalInt target = route.partition(lives.size());
         if (target.isEmpty()) {
-            onReply.accept(
-                    Reply.of(Answer.rejected(RoutingRejection.NOT_SUPPORTED_ACROSS_PARTITIONS)));
+            onReply.accept(Reply.of(Answer.rejected(RoutingRejection.NOT_SUPPORTED_ACROSS_PARTITIONS)));
         } else {
             lives.get(target.getAsInt()).post(task);
         }

@@ -122,17 +122,9 @@ public record Drawn(
     public Drawn withFrames(int bytes) {
         LogSettings old = first.log();
         int frame = Math.max(old.frameBytesMax(), bytes);
-        LogSettings log =
-                new LogSettings(
-                        old.directory(),
-                        old.partition(),
-                        old.segmentBytes(),
-                        frame,
-                        Math.max(frame, old.unsyncedBytesMax()));
-        return with(
-                partitions,
-                new RaftSettings(first.node(), first.nodes(), log, first.snapshotInterval()),
-                limits);
+        LogSettings log = new LogSettings(
+                old.directory(), old.partition(), old.segmentBytes(), frame, Math.max(frame, old.unsyncedBytesMax()));
+        return with(partitions, new RaftSettings(first.node(), first.nodes(), log, first.snapshotInterval()), limits);
     }
 
     private Drawn with(int count, RaftSettings settings, Limits others) {
@@ -199,20 +191,15 @@ public record Drawn(
     public static Drawn of(Chance chance) {
         int segment = SEGMENT_BYTES_MIN << Math.min(chance.between(0, 7), chance.between(0, 7));
         int frame = Math.max(FRAME_BYTES_MIN, segment >> chance.between(2, 6));
-        LogSettings log =
-                new LogSettings("partitions/1", 1, segment, frame, frame * chance.between(1, 4));
-        Limits limits =
-                new Limits(
-                        chance.between(4, 64),
-                        chance.between(1, 50),
-                        frame / 2,
-                        chance.between(1, FRAMES_IN_FLIGHT_MAX),
-                        chance.between(1, 10) * Scheduler.SECOND,
-                        new Limits.State(
-                                segment / 4,
-                                Math.min(chance.between(3, 120), chance.between(3, 120)),
-                                Long.MAX_VALUE,
-                                IDS));
+        LogSettings log = new LogSettings("partitions/1", 1, segment, frame, frame * chance.between(1, 4));
+        Limits limits = new Limits(
+                chance.between(4, 64),
+                chance.between(1, 50),
+                frame / 2,
+                chance.between(1, FRAMES_IN_FLIGHT_MAX),
+                chance.between(1, 10) * Scheduler.SECOND,
+                new Limits.State(
+                        segment / 4, Math.min(chance.between(3, 120), chance.between(3, 120)), Long.MAX_VALUE, IDS));
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
             if (chance.percent(60)) {

@@ -15,8 +15,7 @@ public final class Errands {
     private final Pen trace;
     private int open;
 
-    public Errands(
-            Scheduler scheduler, Chance chance, Caller.Site node, int partitions, Pen trace) {
+    public Errands(Scheduler scheduler, Chance chance, Caller.Site node, int partitions, Pen trace) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.node = node;
@@ -25,32 +24,22 @@ public final class Errands {
     }
 
     /** Calls an endpoint until it has an outcome. */
-    public void call(
-            Feature<?> feature,
-            String endpoint,
-            Map<String, Object> fields,
-            Consumer<Answer> then) {
+    public void call(Feature<?> feature, String endpoint, Map<String, Object> fields, Consumer<Answer> then) {
         open++;
-        new Caller(scheduler, chance, node, partitions)
-                .ask(
-                        feature,
-                        new Call(endpoint, fields),
-                        answer -> {
-                            open--;
-                            trace.add(endpoint + " " + fields.values() + " " + answer.getClass());
-                            then.accept(answer);
-                        });
+        new Caller(scheduler, chance, node, partitions).ask(feature, new Call(endpoint, fields), answer -> {
+            open--;
+            trace.add(endpoint + " " + fields.values() + " " + answer.getClass());
+            then.accept(answer);
+        });
     }
 
     /** Runs a task after a short delay. */
     public void later(Runnable action) {
         open++;
-        scheduler.after(
-                chance.nanos(5 * Scheduler.SECOND),
-                () -> {
-                    open--;
-                    action.run();
-                });
+        scheduler.after(chance.nanos(5 * Scheduler.SECOND), () -> {
+            open--;
+            action.run();
+        });
     }
 
     /** Counts an answer among those that are awaited. */

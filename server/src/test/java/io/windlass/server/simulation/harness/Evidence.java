@@ -42,16 +42,14 @@ final class Evidence {
         TreeSet<String> paths = new TreeSet<>(disk.paths());
         paths.addAll(disk.damaged());
         for (String path : paths) {
-            boolean isHere =
-                    path.startsWith(directory) && path.indexOf('/', directory.length()) < 0;
+            boolean isHere = path.startsWith(directory) && path.indexOf('/', directory.length()) < 0;
             if (isHere && path.endsWith(".log")) {
                 evidence.segment(path, disk.content(path));
             } else if (path.equals(directory + "commit-hint")) {
                 evidence.hint(disk.content(path));
             }
         }
-        return evidence.lowestDamaged > evidence.lastCommitted
-                || evidence.lowestDamaged <= evidence.commitIndex;
+        return evidence.lowestDamaged > evidence.lastCommitted || evidence.lowestDamaged <= evidence.commitIndex;
     }
 
     private void segment(String path, Content content) {

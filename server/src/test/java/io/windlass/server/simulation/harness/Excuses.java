@@ -46,11 +46,10 @@ public final class Excuses {
     /** A partition of a process that began at {@code birth} has stopped. */
     void stopped(Throwable cause, long birth) {
         String what = String.valueOf(cause.getMessage());
-        boolean excused =
-                cause instanceof FilesReplacedException
-                        || what.startsWith(INJECTED)
-                        || (what.startsWith(NO_SPACE) && mayRunOut(birth))
-                        || (tellsDamage(cause) && isDamage(what));
+        boolean excused = cause instanceof FilesReplacedException
+                || what.startsWith(INJECTED)
+                || (what.startsWith(NO_SPACE) && mayRunOut(birth))
+                || (tellsDamage(cause) && isDamage(what));
         if (!excused) {
             throw new Violation("the partition has stopped without a fault: " + cause, cause);
         }
@@ -59,10 +58,9 @@ public final class Excuses {
     /** A snapshot or a file of old rows could not be written. */
     void notWritten(Exception cause) {
         String what = String.valueOf(cause.getMessage());
-        boolean excused =
-                what.startsWith(INJECTED)
-                        || (what.startsWith(NO_SPACE) && isFull())
-                        || (tellsDamage(cause) && isDamage(what));
+        boolean excused = what.startsWith(INJECTED)
+                || (what.startsWith(NO_SPACE) && isFull())
+                || (tellsDamage(cause) && isDamage(what));
         if (!excused) {
             throw new Violation("a file was not written without a fault: " + cause, cause);
         }
@@ -101,7 +99,6 @@ public final class Excuses {
     }
 
     private static boolean isNamed(String path, String what) {
-        return what.contains("in file " + path + " at offset ")
-                || what.contains("the file " + path + " is missing");
+        return what.contains("in file " + path + " at offset ") || what.contains("the file " + path + " is missing");
     }
 }

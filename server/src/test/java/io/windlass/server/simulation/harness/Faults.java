@@ -31,8 +31,7 @@ public final class Faults {
     private boolean over;
     private long last;
 
-    public Faults(
-            Scheduler scheduler, Chance chance, Drawn drawn, NodeUnderTest node, Trace trace) {
+    public Faults(Scheduler scheduler, Chance chance, Drawn drawn, NodeUnderTest node, Trace trace) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.drawn = drawn;
@@ -103,14 +102,12 @@ public final class Faults {
         fullStretches++;
         int own = fullStretches;
         node.excuses().space(chance.percent(25) ? Space.EXHAUSTED : Space.FULL);
-        scheduler.after(
-                chance.nanos(FULL_NANOS_MAX),
-                () -> {
-                    if (own == fullStretches) {
-                        note("space again");
-                        node.excuses().space(Space.ENOUGH);
-                    }
-                });
+        scheduler.after(chance.nanos(FULL_NANOS_MAX), () -> {
+            if (own == fullStretches) {
+                note("space again");
+                node.excuses().space(Space.ENOUGH);
+            }
+        });
     }
 
     private void strikeAtRest(Supplier<String> damage) {
@@ -132,8 +129,7 @@ public final class Faults {
     }
 
     private void fail(Operation operation) {
-        node.disk()
-                .fail(operation, operation == Operation.CREATE ? 1 : chance.between(1, CALLS_MAX));
+        node.disk().fail(operation, operation == Operation.CREATE ? 1 : chance.between(1, CALLS_MAX));
     }
 
     /** Deposes leaders several times in a row, because that is cheap. */

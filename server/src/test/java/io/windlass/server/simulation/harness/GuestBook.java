@@ -66,21 +66,17 @@ final class GuestBook implements RowFollower {
     /** Fails unless the committed rows can be found, have their texts, and match the view. */
     void check() {
         long[] count = new long[1];
-        guests.forEach(
-                guest -> {
-                    count[0]++;
-                    Key name = Key.of(guest.name);
-                    Violation.unless(
-                            guest.equals(told.get(guests.numberOf(name))),
-                            () -> "guests: the view was not told of " + guest);
-                    String text = text(guest);
-                    Violation.unless(
-                            text.startsWith(guest.name + " "),
-                            () -> "guests: " + guest + " has " + text);
-                    Violation.unless(
-                            text.equals(read.get(guests.numberOf(name))),
-                            () -> "guests: the view has read another text than " + text);
-                });
+        guests.forEach(guest -> {
+            count[0]++;
+            Key name = Key.of(guest.name);
+            Violation.unless(
+                    guest.equals(told.get(guests.numberOf(name))), () -> "guests: the view was not told of " + guest);
+            String text = text(guest);
+            Violation.unless(text.startsWith(guest.name + " "), () -> "guests: " + guest + " has " + text);
+            Violation.unless(
+                    text.equals(read.get(guests.numberOf(name))),
+                    () -> "guests: the view has read another text than " + text);
+        });
         Violation.unless(count[0] == guests.count(), "guests: not as many as are counted");
         Violation.unless(count[0] == told.size(), "guests: the view knows some that have gone");
     }
@@ -111,8 +107,7 @@ final class GuestBook implements RowFollower {
     @Override
     public void enters(int row, long[] words, int at) {
         Violation.unless(
-                told.put(row, Guest.ROWS.read(words, at)) == null,
-                "guests: one enters where the view knows another");
+                told.put(row, Guest.ROWS.read(words, at)) == null, "guests: one enters where the view knows another");
         unread.add(row);
     }
 

@@ -52,7 +52,9 @@ public final class Guests implements Feature<GuestBook> {
     public List<Command<GuestBook>> due(GuestBook committed, long nowNanos) {
         long next = committed.rounds() + 1;
         long last = Math.min(rounds, next + AT_ONCE - 1);
-        return LongStream.rangeClosed(next, last).<Command<GuestBook>>mapToObj(Stir::new).toList();
+        return LongStream.rangeClosed(next, last)
+                .<Command<GuestBook>>mapToObj(Stir::new)
+                .toList();
     }
 
     /** Called after every frame. */
@@ -135,8 +137,7 @@ public final class Guests implements Feature<GuestBook> {
 
     @Override
     public List<MessageType<Event<GuestBook>>> events() {
-        return List.of(
-                new MessageType<>(STIRRED, 1, 1, "Stirred", source -> new Stirred(source.u64())));
+        return List.of(new MessageType<>(STIRRED, 1, 1, "Stirred", source -> new Stirred(source.u64())));
     }
 
     @Override

@@ -30,8 +30,7 @@ import java.util.stream.IntStream;
  * has a replica for every partition: its own, or else that of another node, as if it forwarded.
  */
 public final class Holdings extends AbstractList<Life> implements ReplicaHost {
-    private static final LogSettings OWN_LOG =
-            new LogSettings("placement/log", 0, 8 << 10, 1 << 10, 2 << 10);
+    private static final LogSettings OWN_LOG = new LogSettings("placement/log", 0, 8 << 10, 1 << 10, 2 << 10);
 
     private final Neighbours.Placing placing;
     private final Machine machine;
@@ -67,33 +66,23 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
     void begin() {
         world = machine.ports(PeerLink.PLACEMENT_LOG.number(), () -> true);
         Loop loop = world.partitionLoop();
-        agent =
-                new PlacementAgent(
-                        placing.settings(),
-                        new PartitionPorts(
-                                world.disk(),
-                                world.clock(),
-                                world.entropy(),
-                                loop,
-                                loop,
-                                loop,
-                                world.link()),
-                        machine.ports(PeerLink.PLACEMENT.number(), () -> true).link(),
-                        OWN_LOG,
-                        this);
+        agent = new PlacementAgent(
+                placing.settings(),
+                new PartitionPorts(world.disk(), world.clock(), world.entropy(), loop, loop, loop, world.link()),
+                machine.ports(PeerLink.PLACEMENT.number(), () -> true).link(),
+                OWN_LOG,
+                this);
         List<Integer> numbers = IntStream.rangeClosed(1, size()).boxed().toList();
-        loop.execute(
-                () -> {
-                    try {
-                        agent.start(
-                                numbers.stream()
-                                        .map(number -> machine.raft(number).log())
-                                        .toList());
-                        agent.open(numbers);
-                    } catch (IOException e) {
-                        failed(e);
-                    }
-                });
+        loop.execute(() -> {
+            try {
+                agent.start(numbers.stream()
+                        .map(number -> machine.raft(number).log())
+                        .toList());
+                agent.open(numbers);
+            } catch (IOException e) {
+                failed(e);
+            }
+        });
     }
 
     public PlacementAgent agent() {
@@ -127,14 +116,10 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
     }
 
     private Optional<Life> find(int index) {
-        own(index)
-                .filter(Life::canRead)
-                .or(() -> placing.holder().apply(index))
-                .ifPresent(
-                        life -> {
-                            last.put(index, life);
-                            used.computeIfAbsent(index, any -> new LinkedHashSet<>()).add(life);
-                        });
+        own(index).filter(Life::canRead).or(() -> placing.holder().apply(index)).ifPresent(life -> {
+            last.put(index, life);
+            used.computeIfAbsent(index, any -> new LinkedHashSet<>()).add(life);
+        });
         return Optional.ofNullable(last.get(index));
     }
 
@@ -144,21 +129,15 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
         Violation.unless(!own.containsKey(partition - 1), "placement: two replicas on one node");
         witness.trace().add(partition + ": a replica starts");
         witness.shelf().begin();
-        wholeNanos.put(
-                partition, world.clock().monotonicNanos() + (partition + 1) % 2 * Scheduler.SECOND);
+        wholeNanos.put(partition, world.clock().monotonicNanos() + (partition + 1) % 2 * Scheduler.SECOND);
         AtomicBoolean isAlive = new AtomicBoolean(true);
         PartitionPorts ports = machine.ports(partition, isAlive::get);
-        Life life =
-                machine.start(
-                        witness,
-                        ports,
-                        machine.raft(partition).placed(new Watched(partition, seat)));
+        Life life = machine.start(witness, ports, machine.raft(partition).placed(new Watched(partition, seat)));
         own.put(partition - 1, life);
-        Runnable deletion =
-                () -> {
-                    isAlive.set(false);
-                    delete(witness, partition);
-                };
+        Runnable deletion = () -> {
+            isAlive.set(false);
+            delete(witness, partition);
+        };
         Runnable stop = () -> life.partition().stop(() -> ports.raftLoop().execute(deletion));
         life.whenRemoved(() -> ports.partitionLoop().execute(stop));
     }

@@ -94,11 +94,10 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
 
     @Override
     public boolean post(Consumer<Partition> task) {
-        loop.execute(
-                () -> {
-                    task.accept(partition());
-                    partition().tick();
-                });
+        loop.execute(() -> {
+            task.accept(partition());
+            partition().tick();
+        });
         return true;
     }
 

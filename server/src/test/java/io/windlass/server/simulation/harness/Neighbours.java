@@ -12,18 +12,17 @@ import java.util.function.IntFunction;
 /** The other nodes, as one node sees them. */
 public interface Neighbours {
     /** There are none: the node decides everything by itself. */
-    Neighbours NONE =
-            new Neighbours() {
-                @Override
-                public ReplicaLink link(int partition) {
-                    return ReplicaLink.NONE;
-                }
+    Neighbours NONE = new Neighbours() {
+        @Override
+        public ReplicaLink link(int partition) {
+            return ReplicaLink.NONE;
+        }
 
-                @Override
-                public List<Alignment.Post> deciders() {
-                    return List.of();
-                }
-            };
+        @Override
+        public List<Alignment.Post> deciders() {
+            return List.of();
+        }
+    };
 
     /** Reaches the other replicas of a partition, counted from 1, for one life of the node. */
     ReplicaLink link(int partition);

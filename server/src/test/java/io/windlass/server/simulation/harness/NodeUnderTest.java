@@ -190,13 +190,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
 
     private PartitionPorts ports(Disk lent, int link, BooleanSupplier isAlive) {
         return new PartitionPorts(
-                lent,
-                clock,
-                chance,
-                loop(isAlive),
-                loop(isAlive),
-                loop(isAlive),
-                neighbours.link(link));
+                lent, clock, chance, loop(isAlive), loop(isAlive), loop(isAlive), neighbours.link(link));
     }
 
     private Life life(Witness witness, PartitionPorts world, RaftSettings raft) {
@@ -206,8 +200,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
         return new Life(witness, consensus, world.partitionLoop(), failed, scheduler.now());
     }
 
-    private Partition partition(
-            Life life, List<Feature<?>> features, PartitionPorts world, RaftSettings raft) {
+    private Partition partition(Life life, List<Feature<?>> features, PartitionPorts world, RaftSettings raft) {
         return new Partition(
                 raft.log().partition(),
                 features,
@@ -259,10 +252,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
     }
 
     @Override
-    public void send(
-            Batch batch,
-            BiConsumer<Map<Parcel, Told>, Up> onPart,
-            Consumer<Unavailable> onRefusal) {
+    public void send(Batch batch, BiConsumer<Map<Parcel, Told>, Up> onPart, Consumer<Unavailable> onRefusal) {
         if (!isReady()) {
             onRefusal.accept(new Unavailable(Reason.STARTING, "not ready"));
             return;
@@ -272,13 +262,8 @@ public final class NodeUnderTest implements Service, Caller.Site {
     }
 
     private SimulatedLoop loop(BooleanSupplier isAlive) {
-        SimulatedLoop loop =
-                new SimulatedLoop(
-                        scheduler,
-                        chance.fork(),
-                        drawn.loopDelayNanos(),
-                        new SimulatedLoop.Machine(clock, pace),
-                        isAlive);
+        SimulatedLoop loop = new SimulatedLoop(
+                scheduler, chance.fork(), drawn.loopDelayNanos(), new SimulatedLoop.Machine(clock, pace), isAlive);
         loops.add(loop);
         return loop;
     }
@@ -298,11 +283,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
 
         void begin() {
             Holdings holdings = new Holdings(neighbours.placing().orElseThrow(), this, witnesses);
-            process =
-                    new Up(
-                            holdings,
-                            new Door<>(features.get(0), holdings, neighbours.deciders()),
-                            false);
+            process = new Up(holdings, new Door<>(features.get(0), holdings, neighbours.deciders()), false);
             process.place(holdings);
             up = Optional.of(process);
             holdings.begin();
@@ -310,8 +291,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
 
         @Override
         public PartitionPorts ports(int link, BooleanSupplier isAlive) {
-            return NodeUnderTest.this.ports(
-                    lent, link, () -> process.isRunning() && isAlive.getAsBoolean());
+            return NodeUnderTest.this.ports(lent, link, () -> process.isRunning() && isAlive.getAsBoolean());
         }
 
         @Override

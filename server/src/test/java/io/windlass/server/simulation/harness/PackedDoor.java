@@ -54,25 +54,18 @@ final class PackedDoor<S> {
     }
 
     private void send(
-            Batch batch,
-            Packed<S> packed,
-            int home,
-            List<Integer> places,
-            Consumer<Map<Parcel, Told>> onPart) {
+            Batch batch, Packed<S> packed, int home, List<Integer> places, Consumer<Map<Parcel, Told>> onPart) {
         int[] told = new int[1];
-        Runnable onDone =
-                () -> {
-                    told[0]++;
-                    Violation.unless(told[0] == 1, "a batch is told more than once");
-                    onPart.accept(part(batch, packed, places));
-                };
+        Runnable onDone = () -> {
+            told[0]++;
+            Violation.unless(told[0] == 1, "a batch is told more than once");
+            onPart.accept(part(batch, packed, places));
+        };
         int[] own = places.stream().mapToInt(Integer::intValue).toArray();
         read(
                 packed,
                 new ArrayDeque<>(places),
-                () ->
-                        lives.get(home)
-                                .post(partition -> partition.submit(feature, packed, own, onDone)),
+                () -> lives.get(home).post(partition -> partition.submit(feature, packed, own, onDone)),
                 () -> {
                     Answer later = new Unavailable(Unavailable.Reason.NO_LEADER, "not read");
                     places.forEach(place -> packed.answered(place, later, false));
@@ -81,24 +74,21 @@ final class PackedDoor<S> {
     }
 
     /** Lets each command read the rows that it needs from another partition. */
-    private void read(
-            Packed<S> packed, ArrayDeque<Integer> places, Runnable then, Runnable otherwise) {
+    private void read(Packed<S> packed, ArrayDeque<Integer> places, Runnable then, Runnable otherwise) {
         while (!places.isEmpty()) {
             int place = places.remove();
             int other = packed.reads(place, lives.size());
             if (other != PackedCommands.NOBODY) {
                 int[] one = {place};
-                Consumer<Reply> onReply =
-                        reply -> {
-                            if (reply.isAccepted()) {
-                                packed.read(one, reply.answer());
-                                read(packed, places, then, otherwise);
-                            } else {
-                                otherwise.run();
-                            }
-                        };
-                if (!deciders.get(other)
-                        .post(there -> there.submit(feature, packed.reading(one), onReply))) {
+                Consumer<Reply> onReply = reply -> {
+                    if (reply.isAccepted()) {
+                        packed.read(one, reply.answer());
+                        read(packed, places, then, otherwise);
+                    } else {
+                        otherwise.run();
+                    }
+                };
+                if (!deciders.get(other).post(there -> there.submit(feature, packed.reading(one), onReply))) {
                     otherwise.run();
                 }
                 return;

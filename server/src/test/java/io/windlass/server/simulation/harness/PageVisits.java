@@ -21,11 +21,7 @@ import java.util.stream.IntStream;
 public record PageVisits(Caller.Site site, int partitions) {
 
     /** A request to a page. */
-    public record Visit(
-            long timeNanos,
-            Map<String, String> parameters,
-            Map<String, String> headers,
-            String text)
+    public record Visit(long timeNanos, Map<String, String> parameters, Map<String, String> headers, String text)
             implements PageRequest {
         @Override
         public int tenant() {
@@ -61,22 +57,19 @@ public record PageVisits(Caller.Site site, int partitions) {
     }
 
     /** Passes the page on; it is empty if the node failed. */
-    public <S> void open(
-            Feature<S> feature, String path, Visit visit, Consumer<Optional<PageAnswer>> then) {
-        List<Life> lives =
-                IntStream.range(0, partitions)
-                        .mapToObj(site::serving)
-                        .flatMap(Optional::stream)
-                        .toList();
+    public <S> void open(Feature<S> feature, String path, Visit visit, Consumer<Optional<PageAnswer>> then) {
+        List<Life> lives = IntStream.range(0, partitions)
+                .mapToObj(site::serving)
+                .flatMap(Optional::stream)
+                .toList();
         if (lives.size() < partitions) {
             then.accept(Optional.empty());
             return;
         }
-        Page<S> page =
-                feature.pages().stream()
-                        .filter(one -> path.equals(one.method() + " " + one.path()))
-                        .findFirst()
-                        .orElseThrow();
+        Page<S> page = feature.pages().stream()
+                .filter(one -> path.equals(one.method() + " " + one.path()))
+                .findFirst()
+                .orElseThrow();
         Page.Reading<S> reading = page.reader().read(visit);
         Consumer<Reply> shown = reply -> then.accept(reading.shown().apply(reply.answer()));
 
@@ -96,31 +89,25 @@ public record PageVisits(Caller.Site site, int partitions) {
     }
 
     private <S> void gather(
-            List<Life> lives,
-            Feature<S> feature,
-            Verb.Gathering<S> gathering,
-            int index,
-            Consumer<Reply> then) {
+            List<Life> lives, Feature<S> feature, Verb.Gathering<S> gathering, int index, Consumer<Reply> then) {
         if (index == partitions) {
             gathering
                     .answer()
                     .ifPresentOrElse(
-                            answer -> then.accept(Reply.of(answer)),
-                            () -> gather(lives, feature, gathering, 0, then));
+                            answer -> then.accept(Reply.of(answer)), () -> gather(lives, feature, gathering, 0, then));
             return;
         }
         if (!gathering.asks(index, partitions)) {
             gather(lives, feature, gathering, index + 1, then);
             return;
         }
-        Consumer<Reply> next =
-                reply -> {
-                    if (reply.isAccepted()) {
-                        gather(lives, feature, gathering, index + 1, then);
-                    } else {
-                        then.accept(reply);
-                    }
-                };
+        Consumer<Reply> next = reply -> {
+            if (reply.isAccepted()) {
+                gather(lives, feature, gathering, index + 1, then);
+            } else {
+                then.accept(reply);
+            }
+        };
         lives.get(index).post(here -> here.ask(feature, gathering.question(index), next));
     }
 

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param boots how often a node was started
  * @param failure the violation and how to see it again, empty if there was none
  */
-public record Result(
-        long seed, long hash, long nanos, long events, int boots, Optional<String> failure) {
+public record Result(long seed, long hash, long nanos, long events, int boots, Optional<String> failure) {
 
     /**
      * The details that are reported with a violation.

@@ -39,8 +39,7 @@ public final class SeedRuns {
         Result result = simulation.apply(seed);
         if (result.failure().isEmpty() && seed % SECOND_RUN_EVERY == 0) {
             Violation.unless(
-                    simulation.apply(seed).hash() == result.hash(),
-                    "seed " + seed + " has two different runs");
+                    simulation.apply(seed).hash() == result.hash(), "seed " + seed + " has two different runs");
         }
         return result;
     }

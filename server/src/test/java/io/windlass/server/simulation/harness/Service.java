@@ -14,6 +14,5 @@ public interface Service {
     void call(Call call, BiConsumer<Reply, Up> onReply, Consumer<Unavailable> onRefusal);
 
     /** Submits packed transfers, whose results come in parts. */
-    void send(
-            Batch batch, BiConsumer<Map<Parcel, Told>, Up> onPart, Consumer<Unavailable> onRefusal);
+    void send(Batch batch, BiConsumer<Map<Parcel, Told>, Up> onPart, Consumer<Unavailable> onRefusal);
 }

@@ -71,8 +71,7 @@ final class Shelf {
             return;
         }
         Violation.unless(
-                !complete.contains(sequence),
-                "snapshots: the sound one at " + sequence + " is passed over: " + why);
+                !complete.contains(sequence), "snapshots: the sound one at " + sequence + " is passed over: " + why);
         excuses.notWritten(why);
     }
 

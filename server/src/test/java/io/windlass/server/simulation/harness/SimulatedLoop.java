@@ -15,12 +15,7 @@ final class SimulatedLoop implements Loop {
     private long busyUntil;
     private long stalledUntil;
 
-    SimulatedLoop(
-            Scheduler scheduler,
-            Chance chance,
-            long delayMaxNanos,
-            Machine machine,
-            BooleanSupplier alive) {
+    SimulatedLoop(Scheduler scheduler, Chance chance, long delayMaxNanos, Machine machine, BooleanSupplier alive) {
         this.scheduler = scheduler;
         this.chance = chance;
         this.delayMaxNanos = delayMaxNanos;
@@ -51,13 +46,11 @@ final class SimulatedLoop implements Loop {
 
     @Override
     public void schedule(Runnable task, long delayNanos) {
-        scheduler.after(
-                machine.clock().lasts(delayNanos),
-                () -> {
-                    if (alive.getAsBoolean()) {
-                        execute(task);
-                    }
-                });
+        scheduler.after(machine.clock().lasts(delayNanos), () -> {
+            if (alive.getAsBoolean()) {
+                execute(task);
+            }
+        });
     }
 
     private void next() {

@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
@@ -19,12 +22,13 @@ import org.junit.jupiter.api.DynamicTest;
  * replace a part.
  *
  * @param source path of the file from the project's root
- * @param before what stands in it exactly once
+ * @param before what stands in it exactly once, however its lines are wrapped
  * @param after what is put there instead
  * @param likelySeed the seed that is tried first
  */
 public record SourceMutant(String source, String before, String after, long likelySeed) {
     private static final String OURS = "io.windlass.";
+    private static final Pattern TOKEN = Pattern.compile("\\w+|\\S");
 
     /** A search that needs more seeds than this suggests {@link #tryingFirst}. */
     private static final int FEW_SEEDS = 5;
@@ -57,23 +61,25 @@ public record SourceMutant(String source, String before, String after, long like
         if (!IS_SEARCHING) {
             return DynamicTest.dynamicTest("can be planted: " + name, this::original);
         }
-        return DynamicTest.dynamicTest(
-                "is found: " + name,
-                () -> {
-                    String first = findIn(directory, entrance, seedsMax);
-                    System.out.println(name + " is found by " + first);
-                    Violation.unless(first.contains(failure), first);
-                });
+        return DynamicTest.dynamicTest("is found: " + name, () -> {
+            String first = findIn(directory, entrance, seedsMax);
+            System.out.println(name + " is found by " + first);
+            Violation.unless(first.contains(failure), first);
+        });
     }
 
     /** The text of the source; fails unless the edit applies at exactly one place. */
     private String original() throws IOException {
         String text = Files.readString(Project.root().resolve(source));
-        int at = text.indexOf(before);
-        Violation.unless(
-                at >= 0 && text.indexOf(before, at + 1) < 0,
-                source + " has not exactly one: " + before);
+        Violation.unless(place().matcher(text).results().count() == 1, source + " has not exactly one: " + before);
         return text;
+    }
+
+    private Pattern place() {
+        return Pattern.compile(TOKEN.matcher(before)
+                .results()
+                .map(token -> Pattern.quote(token.group()))
+                .collect(Collectors.joining("\\s*")));
     }
 
     /**
@@ -83,16 +89,13 @@ public record SourceMutant(String source, String before, String after, long like
      * @param entrance runs a seed and says how it failed; has a public constructor
      */
     private LongFunction<Optional<String>> compileTo(
-            Path directory, Class<? extends LongFunction<Optional<String>>> entrance)
-            throws IOException {
+            Path directory, Class<? extends LongFunction<Optional<String>>> entrance) throws IOException {
         String text = original();
         Path changed = directory.resolve(Path.of(source).getFileName());
-        Files.writeString(changed, text.replace(before, after));
+        Files.writeString(changed, place().matcher(text).replaceFirst(Matcher.quoteReplacement(after)));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         String path = System.getProperty("java.class.path");
-        String[] options = {
-            "-proc:none", "-d", directory.toString(), "-cp", path, changed.toString()
-        };
+        String[] options = {"-proc:none", "-d", directory.toString(), "-cp", path, changed.toString()};
         int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, options);
         Violation.unless(status == 0, errors.toString(StandardCharsets.UTF_8));
         return new Classes(directory).simulation(entrance.getName());
@@ -102,11 +105,9 @@ public record SourceMutant(String source, String before, String after, long like
      * Tries the likely seed, then those from 1 on. Returns the first line of the first failure, and
      * fails if there is none.
      */
-    private String findIn(
-            Path directory, Class<? extends LongFunction<Optional<String>>> entrance, int seedsMax)
+    private String findIn(Path directory, Class<? extends LongFunction<Optional<String>>> entrance, int seedsMax)
             throws IOException {
-        LongFunction<Optional<String>> simulation =
-                compileTo(Files.createTempDirectory(directory, "mutant"), entrance);
+        LongFunction<Optional<String>> simulation = compileTo(Files.createTempDirectory(directory, "mutant"), entrance);
         LongStream others = LongStream.rangeClosed(1, seedsMax).filter(seed -> seed != likelySeed);
         for (long seed : LongStream.concat(LongStream.of(likelySeed), others).toArray()) {
             Optional<String> failure = simulation.apply(seed);

@@ -60,7 +60,8 @@ public final class Up {
 
     /** The oldest event that all replicas have which have served it a partition. */
     public long oldest(int index) {
-        return holdings.map(own -> own.oldest(index)).orElseGet(() -> lives.get(index).oldest());
+        return holdings.map(own -> own.oldest(index))
+                .orElseGet(() -> lives.get(index).oldest());
     }
 
     public boolean isOpen() {
@@ -97,29 +98,22 @@ public final class Up {
     }
 
     void call(Call call, Consumer<Reply> onReply) {
-        SharedTable known =
-                lives.stream()
-                        .map(Life::shared)
-                        .min(Comparator.comparingLong(SharedTable::number))
-                        .orElseThrow();
+        SharedTable known = lives.stream()
+                .map(Life::shared)
+                .min(Comparator.comparingLong(SharedTable::number))
+                .orElseThrow();
         owed++;
-        door.call(
-                known,
-                call,
-                reply -> {
-                    owed--;
-                    onReply.accept(reply);
-                });
+        door.call(known, call, reply -> {
+            owed--;
+            onReply.accept(reply);
+        });
     }
 
     void send(Batch batch, Consumer<Map<Parcel, Told>> onPart) {
-        int parts =
-                door.send(
-                        batch,
-                        part -> {
-                            owed--;
-                            onPart.accept(part);
-                        });
+        int parts = door.send(batch, part -> {
+            owed--;
+            onPart.accept(part);
+        });
         owed += parts;
     }
 }

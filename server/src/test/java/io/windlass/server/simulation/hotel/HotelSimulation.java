@@ -46,8 +46,10 @@ public final class HotelSimulation {
         this.chance = chance;
         this.drawn = drawn;
         this.wallet = features.get(0);
-        this.hotel =
-                features.stream().filter(HotelFeature.class::isInstance).findFirst().orElseThrow();
+        this.hotel = features.stream()
+                .filter(HotelFeature.class::isInstance)
+                .findFirst()
+                .orElseThrow();
         this.booking = stage;
     }
 
@@ -75,32 +77,19 @@ public final class HotelSimulation {
     }
 
     private void open() {
-        call(
-                hotel,
-                "PUT /v1/hotels/{hotel_id}",
-                fields("name", "Harbour", "currency", "USD"),
-                a -> {
-                    Map<String, Object> room = fields("room_type", "double", "name", "Double");
-                    room.putAll(fields("rooms", (long) ROOMS, "guests", 2L, "rate", RATE + ".00"));
-                    call(hotel, "PUT /v1/hotels/{hotel_id}/room-types/{room_type}", room, b -> {});
-                });
-        Map<String, Object> bank =
-                Map.of("account_id", "bank", "kind", "external", "currency", "USD");
-        call(
-                wallet,
-                Call.OPEN,
-                bank,
-                opened -> {
-                    for (int i = 0; i < 2 + drawn.clients(); i++) {
-                        String name = "guest" + i;
-                        names.add(name);
-                        call(
-                                wallet,
-                                Call.OPEN,
-                                Map.of("account_id", name, "currency", "USD"),
-                                a -> fund(name));
-                    }
-                });
+        call(hotel, "PUT /v1/hotels/{hotel_id}", fields("name", "Harbour", "currency", "USD"), a -> {
+            Map<String, Object> room = fields("room_type", "double", "name", "Double");
+            room.putAll(fields("rooms", (long) ROOMS, "guests", 2L, "rate", RATE + ".00"));
+            call(hotel, "PUT /v1/hotels/{hotel_id}/room-types/{room_type}", room, b -> {});
+        });
+        Map<String, Object> bank = Map.of("account_id", "bank", "kind", "external", "currency", "USD");
+        call(wallet, Call.OPEN, bank, opened -> {
+            for (int i = 0; i < 2 + drawn.clients(); i++) {
+                String name = "guest" + i;
+                names.add(name);
+                call(wallet, Call.OPEN, Map.of("account_id", name, "currency", "USD"), a -> fund(name));
+            }
+        });
     }
 
     private void fund(String name) {
@@ -132,24 +121,20 @@ public final class HotelSimulation {
         draft.put("check_out", "2100-01-0" + (night + 1));
         draft.put("idempotency_key", guest + "-" + left);
         draft.put("hold_seconds", (long) chance.between(1, 20));
-        call(
-                hotel,
-                "POST /v1/reservations/draft",
-                draft,
-                answer -> {
-                    if (!(answer instanceof Answer.Accepted accepted)) {
-                        stay(guest, left - 1);
-                        return;
-                    }
-                    String id = (String) Members.of(accepted.document()).get("reservation_id");
-                    booked.put(id, guest);
-                    Map<String, Object> payment = Map.of("reservation_id", id, "account_id", guest);
-                    call(
-                            hotel,
-                            "POST /v1/reservations",
-                            payment,
-                            paid -> change(id, chance.between(0, 3), () -> stay(guest, left - 1)));
-                });
+        call(hotel, "POST /v1/reservations/draft", draft, answer -> {
+            if (!(answer instanceof Answer.Accepted accepted)) {
+                stay(guest, left - 1);
+                return;
+            }
+            String id = (String) Members.of(accepted.document()).get("reservation_id");
+            booked.put(id, guest);
+            Map<String, Object> payment = Map.of("reservation_id", id, "account_id", guest);
+            call(
+                    hotel,
+                    "POST /v1/reservations",
+                    payment,
+                    paid -> change(id, chance.between(0, 3), () -> stay(guest, left - 1)));
+        });
     }
 
     private void change(String id, int left, Runnable then) {
@@ -162,25 +147,16 @@ public final class HotelSimulation {
             return;
         }
         int first = chance.between(1, NIGHTS);
-        Map<String, Object> change =
-                new TreeMap<>(Map.of("reservation_id", id, "account_id", booked.get(id)));
+        Map<String, Object> change = new TreeMap<>(Map.of("reservation_id", id, "account_id", booked.get(id)));
         change.put("change_id", id + "/" + left);
         change.put("check_in", "2100-01-0" + first);
         change.put("check_out", "2100-01-0" + (1 + chance.between(first, NIGHTS)));
         change.put("rooms", (long) chance.between(1, 2));
-        call(
-                hotel,
-                "POST /v1/reservations/{reservation_id}/change",
-                change,
-                a -> change(id, left - 1, then));
+        call(hotel, "POST /v1/reservations/{reservation_id}/change", change, a -> change(id, left - 1, then));
     }
 
     private void cancel(String id, Runnable then) {
-        call(
-                hotel,
-                "POST /v1/reservations/{reservation_id}/cancel",
-                Map.of("reservation_id", id),
-                a -> then.run());
+        call(hotel, "POST /v1/reservations/{reservation_id}/cancel", Map.of("reservation_id", id), a -> then.run());
     }
 
     private static Map<String, Object> fields(Object... more) {
@@ -191,11 +167,7 @@ public final class HotelSimulation {
         return fields;
     }
 
-    private void call(
-            Feature<?> feature,
-            String endpoint,
-            Map<String, Object> fields,
-            Consumer<Answer> then) {
+    private void call(Feature<?> feature, String endpoint, Map<String, Object> fields, Consumer<Answer> then) {
         booking.errands().call(feature, endpoint, fields, then);
     }
 
@@ -205,36 +177,30 @@ public final class HotelSimulation {
         private final Map<Integer, Integer> taken = new TreeMap<>();
 
         void check() {
-            booked.forEach(
-                    (id, one) ->
-                            call(
-                                    hotel,
-                                    "GET /v1/reservations/{reservation_id}",
-                                    Map.of("reservation_id", id),
-                                    answer -> count(one, answer)));
+            booked.forEach((id, one) -> call(
+                    hotel,
+                    "GET /v1/reservations/{reservation_id}",
+                    Map.of("reservation_id", id),
+                    answer -> count(one, answer)));
             booking.awaitCalls("a reservation is not told");
             taken.forEach(
-                    (night, rooms) ->
-                            Violation.unless(
-                                    rooms <= ROOMS, () -> "sold twice: " + rooms + " on " + night));
+                    (night, rooms) -> Violation.unless(rooms <= ROOMS, () -> "sold twice: " + rooms + " on " + night));
             names.forEach(this::compare);
             booking.awaitCalls("a balance is not told");
         }
 
         private void count(String guest, Answer answer) {
-            Map<String, Object> told =
-                    answer instanceof Answer.Accepted accepted
-                            ? Members.of(accepted.document())
-                            : Map.of("status", "EXPIRED");
+            Map<String, Object> told = answer instanceof Answer.Accepted accepted
+                    ? Members.of(accepted.document())
+                    : Map.of("status", "EXPIRED");
             Violation.unless(
                     !told.get("status").equals("PENDING") && !told.containsKey("pending_change"),
                     () -> "liveness: a payment has no end");
             if (told.get("status").equals("PAID")) {
                 int rooms = ((Number) told.get("rooms")).intValue();
                 LocalDate first = LocalDate.parse((String) told.get("check_in"));
-                for (LocalDate night :
-                        first.datesUntil(LocalDate.parse((String) told.get("check_out")))
-                                .toList()) {
+                for (LocalDate night : first.datesUntil(LocalDate.parse((String) told.get("check_out")))
+                        .toList()) {
                     taken.merge(night.getDayOfMonth(), rooms, Integer::sum);
                     spent.merge(guest, RATE * rooms, Integer::sum);
                 }
@@ -243,17 +209,12 @@ public final class HotelSimulation {
 
         private void compare(String guest) {
             String expected = MONEY - spent.getOrDefault(guest, 0) + ".00";
-            call(
-                    wallet,
-                    Call.BALANCE,
-                    Map.of("account_id", guest),
-                    answer -> {
-                        Map<String, Object> told =
-                                Members.of(((Answer.Accepted) answer).document());
-                        Violation.unless(
-                                expected.equals(told.get("posted")),
-                                () -> "money: " + guest + " has " + told + ", not " + expected);
-                    });
+            call(wallet, Call.BALANCE, Map.of("account_id", guest), answer -> {
+                Map<String, Object> told = Members.of(((Answer.Accepted) answer).document());
+                Violation.unless(
+                        expected.equals(told.get("posted")),
+                        () -> "money: " + guest + " has " + told + ", not " + expected);
+            });
         }
     }
 }

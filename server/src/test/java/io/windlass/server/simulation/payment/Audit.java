@@ -60,17 +60,15 @@ final class Audit {
                     a -> awaitPayment(id));
         }
         for (String id : buyers.reservations) {
-            reservation(
-                    id,
-                    answer -> {
-                        if (Buyers.text(answer, "status").equals("PENDING")) {
-                            buyers.cancel(id);
-                        }
-                        String payment = Buyers.text(answer, "payment_id");
-                        if (!payment.isEmpty()) {
-                            awaitPayment(payment);
-                        }
-                    });
+            reservation(id, answer -> {
+                if (Buyers.text(answer, "status").equals("PENDING")) {
+                    buyers.cancel(id);
+                }
+                String payment = Buyers.text(answer, "payment_id");
+                if (!payment.isEmpty()) {
+                    awaitPayment(payment);
+                }
+            });
         }
     }
 
@@ -83,25 +81,19 @@ final class Audit {
     }
 
     private void payment(String id, Consumer<Answer.Accepted> then) {
-        errands.call(
-                books.payments,
-                "GET /v1/payments/{payment_id}",
-                Map.of("payment_id", id),
-                answer -> {
-                    if (answer instanceof Answer.Accepted accepted) {
-                        then.accept(accepted);
-                    }
-                });
+        errands.call(books.payments, "GET /v1/payments/{payment_id}", Map.of("payment_id", id), answer -> {
+            if (answer instanceof Answer.Accepted accepted) {
+                then.accept(accepted);
+            }
+        });
     }
 
     private void awaitPayment(String id) {
-        payment(
-                id,
-                answer -> {
-                    if (OPEN.contains(Buyers.text(answer, "status"))) {
-                        errands.later(() -> awaitPayment(id));
-                    }
-                });
+        payment(id, answer -> {
+            if (OPEN.contains(Buyers.text(answer, "status"))) {
+                errands.later(() -> awaitPayment(id));
+            }
+        });
     }
 
     /** Reads the provider's files of the days around a moment, then everything else. */
@@ -119,21 +111,14 @@ final class Audit {
             return;
         }
         String day = LocalDate.ofEpochDay(days.get(index)).toString();
-        errands.later(
-                () ->
-                        visits.open(
-                                books.payments,
-                                SETTLEMENTS,
-                                new PageVisits.Visit(nowNanos, Map.of("date", day), Map.of(), ""),
-                                errands.awaited(
-                                        page -> {
-                                            page.orElseThrow()
-                                                    .body()
-                                                    .lines()
-                                                    .skip(1)
-                                                    .forEach(this::settle);
-                                            read(days, index + 1, nowNanos);
-                                        })));
+        errands.later(() -> visits.open(
+                books.payments,
+                SETTLEMENTS,
+                new PageVisits.Visit(nowNanos, Map.of("date", day), Map.of(), ""),
+                errands.awaited(page -> {
+                    page.orElseThrow().body().lines().skip(1).forEach(this::settle);
+                    read(days, index + 1, nowNanos);
+                })));
     }
 
     /** A line is {@code charge,p-1,30.00,USD,succeeded,2027-01-01T09:00:00Z}. */
@@ -150,10 +135,7 @@ final class Audit {
         List<?> orders = (List<?>) Members.of(payment.document()).get("orders");
         for (Object one : orders) {
             Map<?, ?> order = (Map<?, ?>) one;
-            paid.merge(
-                    order.get("order_id").toString(),
-                    kept(id, payment, order.get("refunded")),
-                    Long::sum);
+            paid.merge(order.get("order_id").toString(), kept(id, payment, order.get("refunded")), Long::sum);
         }
     }
 
@@ -167,50 +149,37 @@ final class Audit {
                 !status.equals("SUCCEEDED") || id.contains(":") || units(refunded) == asked,
                 () -> "money: " + refunded + " of " + id + " went back, not " + asked);
         Violation.unless(
-                kept == 0 || status.equals("SUCCEEDED"),
-                () -> "money: " + id + " is " + status + " and has " + kept);
+                kept == 0 || status.equals("SUCCEEDED"), () -> "money: " + id + " is " + status + " and has " + kept);
         return kept;
     }
 
     private void compareStay(Answer.Accepted reservation) {
         String status = Buyers.text(reservation, "status");
         String id = Buyers.text(reservation, "payment_id");
-        Violation.unless(
-                !id.isEmpty() || !status.equals("PAID"), () -> "money: nobody has paid a stay");
+        Violation.unless(!id.isEmpty() || !status.equals("PAID"), () -> "money: nobody has paid a stay");
         if (id.isEmpty()) {
             return;
         }
         long price = status.equals("PAID") ? units(Buyers.PRICE) : 0;
-        payment(
-                id,
-                payment -> {
-                    long kept = kept(id, payment, Buyers.text(payment, "refunded"));
-                    Violation.unless(
-                            kept == price,
-                            () -> "money: " + id + " is " + status + ", has " + kept);
-                });
+        payment(id, payment -> {
+            long kept = kept(id, payment, Buyers.text(payment, "refunded"));
+            Violation.unless(kept == price, () -> "money: " + id + " is " + status + ", has " + kept);
+        });
     }
 
     private void awaitBalance() {
-        errands.call(
-                books.wallet,
-                Call.BALANCE,
-                Map.of("account_id", "payments:provider:USD"),
-                answer -> {
-                    String posted = Buyers.text((Answer.Accepted) answer, "posted");
-                    if (units(posted) != -taken) {
-                        errands.later(this::awaitBalance);
-                    }
-                });
+        errands.call(books.wallet, Call.BALANCE, Map.of("account_id", "payments:provider:USD"), answer -> {
+            String posted = Buyers.text((Answer.Accepted) answer, "posted");
+            if (units(posted) != -taken) {
+                errands.later(this::awaitBalance);
+            }
+        });
     }
 
     /** Fails if an order received more than its price. */
     void end() {
-        paid.forEach(
-                (order, sum) ->
-                        Violation.unless(
-                                sum <= units(Buyers.PRICE),
-                                () -> "charged twice: " + sum + " for " + order));
+        paid.forEach((order, sum) ->
+                Violation.unless(sum <= units(Buyers.PRICE), () -> "charged twice: " + sum + " for " + order));
     }
 
     /** Minor units. */

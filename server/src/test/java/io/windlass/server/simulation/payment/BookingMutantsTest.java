@@ -19,7 +19,8 @@ class BookingMutantsTest {
     private static final int SEEDS_MAX = 1_000;
     private static final String FEATURES = "verticles/features/src/main/java/io/windlass/features/";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** A bug, and a part of the failure that it must cause. */
     private record Bug(String name, SourceMutant mutant, String failure) {
@@ -216,12 +217,7 @@ class BookingMutantsTest {
         return new Bug(name, new SourceMutant(FEATURES + type + ".java", before, after), failure);
     }
 
-    private Stream<DynamicTest> find(
-            Class<? extends LongFunction<Optional<String>>> simulation, Bug... bugs) {
-        return Stream.of(bugs)
-                .map(
-                        bug ->
-                                bug.mutant.test(
-                                        bug.name, bug.failure, directory, simulation, SEEDS_MAX));
+    private Stream<DynamicTest> find(Class<? extends LongFunction<Optional<String>>> simulation, Bug... bugs) {
+        return Stream.of(bugs).map(bug -> bug.mutant.test(bug.name, bug.failure, directory, simulation, SEEDS_MAX));
     }
 }

@@ -48,14 +48,7 @@ public final class BookingNode implements Stage {
             ledgers.add(new Ledger(number, shared, crossings));
         }
         this.node =
-                new NodeUnderTest(
-                        scheduler,
-                        chance.fork(),
-                        drawn,
-                        Neighbours.NONE,
-                        new Lent(features),
-                        ledgers,
-                        trace);
+                new NodeUnderTest(scheduler, chance.fork(), drawn, Neighbours.NONE, new Lent(features), ledgers, trace);
         this.faults = new Faults(scheduler, chance.fork(), drawn, node, trace);
         this.errands = new Errands(scheduler, chance.fork(), node, drawn.partitions(), trace);
     }
@@ -66,9 +59,7 @@ public final class BookingNode implements Stage {
             scenario.run();
             return Optional.empty();
         } catch (RuntimeException | Error e) {
-            return Optional.of(
-                    new Result.Circumstances(drawn, faults.happened(), trace)
-                            .report("--seed " + seed, e));
+            return Optional.of(new Result.Circumstances(drawn, faults.happened(), trace).report("--seed " + seed, e));
         }
     }
 
@@ -81,8 +72,7 @@ public final class BookingNode implements Stage {
     /** Waits for the end of the accidents and calls, then restarts the node. */
     @Override
     public void recover() {
-        errands.until(
-                "a client still waits", deadline(), () -> faults.areOver() && errands.areDone());
+        errands.until("a client still waits", deadline(), () -> faults.areOver() && errands.areDone());
         faults.end();
         node.end(true);
         scheduler.after(Scheduler.SECOND, node::boot);

@@ -57,11 +57,7 @@ final class Buyers {
                     Map<String, Object> room = new HashMap<>(Map.of("hotel_id", "h1"));
                     room.putAll(Map.of("room_type", "double", "name", "Double", "rooms", 3L));
                     room.putAll(Map.of("guests", 2L, "rate", PRICE));
-                    errands.call(
-                            hotel,
-                            "PUT /v1/hotels/{hotel_id}/room-types/{room_type}",
-                            room,
-                            b -> {});
+                    errands.call(hotel, "PUT /v1/hotels/{hotel_id}/room-types/{room_type}", room, b -> {});
                 });
     }
 
@@ -72,28 +68,18 @@ final class Buyers {
         }
         String payment = name + "-p" + left;
         String order = name + "-o" + left / 2;
-        Map<String, Object> wanted =
-                Map.of("order_id", order, "seller_id", "s1", "amount", PRICE, "currency", "USD");
+        Map<String, Object> wanted = Map.of("order_id", order, "seller_id", "s1", "amount", PRICE, "currency", "USD");
         paymentIds.add(payment);
         errands.call(
                 payments,
                 "POST /v1/payments",
-                Map.of(
-                        "payment_id",
-                        payment,
-                        "buyer",
-                        name,
-                        "return_url",
-                        RETURN_URL,
-                        "orders",
-                        List.of(wanted)),
+                Map.of("payment_id", payment, "buyer", name, "return_url", RETURN_URL, "orders", List.of(wanted)),
                 opened -> {
                     useCard(payment);
-                    errands.later(
-                            () -> {
-                                change(payment, order);
-                                buy(name, left - 1);
-                            });
+                    errands.later(() -> {
+                        change(payment, order);
+                        buy(name, left - 1);
+                    });
                 });
     }
 
@@ -113,22 +99,14 @@ final class Buyers {
                 Map<String, Object> refund = new HashMap<>(id);
                 refund.putAll(Map.of("refund_id", payment + "-r", "order_id", order));
                 refund.put("amount", chance.percent(50) ? PRICE : "12.50");
-                errands.call(
-                        payments,
-                        "POST /v1/payments/{payment_id}/refunds",
-                        refund,
-                        answer -> {
-                            if (answer instanceof Answer.Accepted) {
-                                refunds.put(payment, Audit.units(refund.get("amount")));
-                            }
-                        });
+                errands.call(payments, "POST /v1/payments/{payment_id}/refunds", refund, answer -> {
+                    if (answer instanceof Answer.Accepted) {
+                        refunds.put(payment, Audit.units(refund.get("amount")));
+                    }
+                });
             }
             case 3 ->
-                    errands.call(
-                            payments,
-                            "POST /v1/orders/{order_id}/delivered",
-                            Map.of("order_id", order),
-                            a -> {});
+                errands.call(payments, "POST /v1/orders/{order_id}/delivered", Map.of("order_id", order), a -> {});
             default -> {
                 // The buyer is content.
             }
@@ -147,35 +125,27 @@ final class Buyers {
         draft.put("check_out", "2100-01-0" + (night + 1));
         draft.put("idempotency_key", name + "-" + left);
         draft.put("hold_seconds", (long) chance.between(5, 60));
-        errands.call(
-                hotel,
-                "POST /v1/reservations/draft",
-                draft,
-                answer -> {
-                    if (answer instanceof Answer.Accepted accepted) {
-                        String id = text(accepted, "reservation_id");
-                        reservations.add(id);
-                        pay(id, () -> stay(name, left - 1));
-                    } else {
-                        stay(name, left - 1);
-                    }
-                });
+        errands.call(hotel, "POST /v1/reservations/draft", draft, answer -> {
+            if (answer instanceof Answer.Accepted accepted) {
+                String id = text(accepted, "reservation_id");
+                reservations.add(id);
+                pay(id, () -> stay(name, left - 1));
+            } else {
+                stay(name, left - 1);
+            }
+        });
     }
 
     /** The request ends when the guest has paid or can no longer pay. */
     private void pay(String id, Runnable then) {
         waiting.add(id);
-        errands.call(
-                hotel,
-                "POST /v1/reservations",
-                Map.of("reservation_id", id, "return_url", RETURN_URL),
-                paid -> {
-                    waiting.remove(id);
-                    if (chance.percent(40)) {
-                        cancel(id);
-                    }
-                    then.run();
-                });
+        errands.call(hotel, "POST /v1/reservations", Map.of("reservation_id", id, "return_url", RETURN_URL), paid -> {
+            waiting.remove(id);
+            if (chance.percent(40)) {
+                cancel(id);
+            }
+            then.run();
+        });
         errands.later(() -> visitPage(id));
     }
 
@@ -183,27 +153,19 @@ final class Buyers {
         if (!waiting.contains(id)) {
             return;
         }
-        errands.call(
-                hotel,
-                "GET /v1/reservations/{reservation_id}",
-                Map.of("reservation_id", id),
-                answer -> {
-                    String payment = text((Answer.Accepted) answer, "payment_id");
-                    if (chance.percent(15)) {
-                        cancel(id);
-                    } else if (!payment.isEmpty()) {
-                        useCard(payment);
-                    }
-                    errands.later(() -> visitPage(id));
-                });
+        errands.call(hotel, "GET /v1/reservations/{reservation_id}", Map.of("reservation_id", id), answer -> {
+            String payment = text((Answer.Accepted) answer, "payment_id");
+            if (chance.percent(15)) {
+                cancel(id);
+            } else if (!payment.isEmpty()) {
+                useCard(payment);
+            }
+            errands.later(() -> visitPage(id));
+        });
     }
 
     void cancel(String id) {
-        errands.call(
-                hotel,
-                "POST /v1/reservations/{reservation_id}/cancel",
-                Map.of("reservation_id", id),
-                a -> {});
+        errands.call(hotel, "POST /v1/reservations/{reservation_id}/cancel", Map.of("reservation_id", id), a -> {});
     }
 
     /** A member of an answer, empty if it is not there. */

@@ -52,11 +52,8 @@ final class FrontDeskSimulation {
         this.chance = chance;
         this.drawn = drawn;
         this.node = new BookingNode(chance, drawn, features);
-        this.books =
-                new Audit.Books(
-                        (WalletFeature) features.get(0),
-                        (PaymentFeature) features.get(2),
-                        (HotelFeature) features.get(1));
+        this.books = new Audit.Books(
+                (WalletFeature) features.get(0), (PaymentFeature) features.get(2), (HotelFeature) features.get(1));
         this.visits = new PageVisits(node.site(), drawn.partitions());
     }
 
@@ -94,33 +91,21 @@ final class FrontDeskSimulation {
 
     private void open() {
         Map<String, Object> hotel =
-                Map.of(
-                        "hotel_id",
-                        "h1",
-                        "name",
-                        "Harbour",
-                        "currency",
-                        "USD",
-                        "overbooking_percent",
-                        0L);
-        Map<String, Object> room =
-                Map.of(
-                        "hotel_id",
-                        "h1",
-                        "room_type",
-                        "double",
-                        "name",
-                        "Double",
-                        "rooms",
-                        ROOMS,
-                        "guests",
-                        2L,
-                        "rate",
-                        Buyers.PRICE);
-        ask(
-                books.wallet(),
-                Call.OPEN,
-                Map.of("account_id", "bank", "kind", "external", "currency", "USD"));
+                Map.of("hotel_id", "h1", "name", "Harbour", "currency", "USD", "overbooking_percent", 0L);
+        Map<String, Object> room = Map.of(
+                "hotel_id",
+                "h1",
+                "room_type",
+                "double",
+                "name",
+                "Double",
+                "rooms",
+                ROOMS,
+                "guests",
+                2L,
+                "rate",
+                Buyers.PRICE);
+        ask(books.wallet(), Call.OPEN, Map.of("account_id", "bank", "kind", "external", "currency", "USD"));
         ask(books.hotel(), "PUT /v1/hotels/{hotel_id}", hotel);
         ask(books.hotel(), "PUT /v1/hotels/{hotel_id}/room-types/{room_type}", room);
     }
@@ -128,30 +113,24 @@ final class FrontDeskSimulation {
     private List<String> audit() {
         List<String> faults = new ArrayList<>();
         List<String[]> settled = settlements();
-        Map<String, Long> expected =
-                new TreeMap<>(Map.of("pending", 0L, "payable", 0L, "posted", 0L));
+        Map<String, Long> expected = new TreeMap<>(Map.of("pending", 0L, "payable", 0L, "posted", 0L));
         long[] taken = new long[Lodger.NIGHTS];
         for (Lodger guest : guests) {
             Map<String, Object> told = await(guest::read);
             String status = told.get("status").toString();
-            long card =
-                    settled.stream()
-                            .filter(line -> line[1].startsWith(guest.id + "-"))
-                            .mapToLong(line -> Audit.units(line[2]))
-                            .sum();
+            long card = settled.stream()
+                    .filter(line -> line[1].startsWith(guest.id + "-"))
+                    .mapToLong(line -> Audit.units(line[2]))
+                    .sum();
             long account =
                     Audit.units(Lodger.MONEY) - Audit.units(balance(guest.name).get("posted"));
-            long price =
-                    STAYING.contains(status) || GONE.contains(status)
-                            ? Audit.units(told.get("total"))
-                            : 0;
+            long price = STAYING.contains(status) || GONE.contains(status) ? Audit.units(told.get("total")) : 0;
             if (card + account != price
                     || card < 0
                     || account < 0
                     || told.containsKey("pending_change")
                     || status.equals("PENDING")) {
-                faults.add(
-                        "money: " + card + " by card and " + account + " by account for " + told);
+                faults.add("money: " + card + " by card and " + account + " by account for " + told);
             }
             expected.merge(STAYING.contains(status) ? "pending" : "payable", card, Long::sum);
             expected.merge("posted", account, Long::sum);
@@ -166,38 +145,30 @@ final class FrontDeskSimulation {
     }
 
     private void compareHotel(Map<String, Long> expected, List<String> faults) {
-        Map<String, Object> has =
-                new TreeMap<>(
-                        ask(
-                                books.payments(),
-                                "GET /v1/sellers/{seller_id}/balance",
-                                Map.of("seller_id", "hotel:h1")));
+        Map<String, Object> has = new TreeMap<>(
+                ask(books.payments(), "GET /v1/sellers/{seller_id}/balance", Map.of("seller_id", "hotel:h1")));
         has.put("posted", balance("hotel:h1").get("posted"));
-        expected.forEach(
-                (name, sum) -> {
-                    if (Audit.units(has.getOrDefault(name, "0")) != sum) {
-                        faults.add("money: the hotel has " + has + ", not " + expected);
-                    }
-                });
+        expected.forEach((name, sum) -> {
+            if (Audit.units(has.getOrDefault(name, "0")) != sum) {
+                faults.add("money: the hotel has " + has + ", not " + expected);
+            }
+        });
     }
 
     private void compareNights(long[] taken, List<String> faults) {
-        Map<String, Object> range =
-                Map.of(
-                        "hotel_id",
-                        "h1",
-                        "room_type",
-                        "double",
-                        "from",
-                        today.toString(),
-                        "to",
-                        today.plusDays(taken.length).toString());
+        Map<String, Object> range = Map.of(
+                "hotel_id",
+                "h1",
+                "room_type",
+                "double",
+                "from",
+                today.toString(),
+                "to",
+                today.plusDays(taken.length).toString());
         String inventory = "GET /v1/hotels/{hotel_id}/room-types/{room_type}/inventory";
         List<?> nights = (List<?>) ask(books.hotel(), inventory, range).get("nights");
         for (int i = 0; i < taken.length; i++) {
-            if (taken[i] > ROOMS
-                    || taken[i]
-                            != ((Number) ((Map<?, ?>) nights.get(i)).get("taken")).longValue()) {
+            if (taken[i] > ROOMS || taken[i] != ((Number) ((Map<?, ?>) nights.get(i)).get("taken")).longValue()) {
                 faults.add("rooms: the stays have " + taken[i] + " of " + nights.get(i));
             }
         }
@@ -207,33 +178,18 @@ final class FrontDeskSimulation {
     private List<String[]> settlements() {
         List<String[]> lines = new ArrayList<>();
         for (int day = -1; day <= 2; day++) {
-            PageVisits.Visit visit =
-                    new PageVisits.Visit(
-                            node.epochNanos(),
-                            Map.of("date", today.plusDays(day).toString()),
-                            Map.of(),
-                            "");
-            Optional<PageAnswer> file =
-                    await(
-                            then ->
-                                    visits.open(
-                                            books.payments(),
-                                            "GET /sandbox/settlements",
-                                            visit,
-                                            node.errands.awaited(then)));
-            file.orElseThrow()
-                    .body()
-                    .lines()
-                    .skip(1)
-                    .forEach(line -> lines.add(line.split(",", -1)));
+            PageVisits.Visit visit = new PageVisits.Visit(
+                    node.epochNanos(), Map.of("date", today.plusDays(day).toString()), Map.of(), "");
+            Optional<PageAnswer> file = await(then ->
+                    visits.open(books.payments(), "GET /sandbox/settlements", visit, node.errands.awaited(then)));
+            file.orElseThrow().body().lines().skip(1).forEach(line -> lines.add(line.split(",", -1)));
         }
         for (String[] line : lines) {
             if (line[0].equals("refund")) {
                 Map<String, Object> id = Map.of("refund_id", line[1]);
-                line[1] =
-                        ask(books.payments(), "GET /v1/refunds/{refund_id}", id)
-                                .get("payment_id")
-                                .toString();
+                line[1] = ask(books.payments(), "GET /v1/refunds/{refund_id}", id)
+                        .get("payment_id")
+                        .toString();
             }
         }
         return lines;
@@ -244,12 +200,9 @@ final class FrontDeskSimulation {
     }
 
     /** The members of the answer; none if it is a refusal. */
-    private Map<String, Object> ask(
-            Feature<?> feature, String endpoint, Map<String, Object> fields) {
+    private Map<String, Object> ask(Feature<?> feature, String endpoint, Map<String, Object> fields) {
         Answer answer = await(then -> node.errands.call(feature, endpoint, fields, then));
-        return answer instanceof Answer.Accepted accepted
-                ? Members.of(accepted.document())
-                : Map.of();
+        return answer instanceof Answer.Accepted accepted ? Members.of(accepted.document()) : Map.of();
     }
 
     private <T> T await(Consumer<Consumer<T>> call) {

@@ -22,8 +22,7 @@ final class Lodger {
     private static final String RETURN_URL = "http://hotel/";
     private static final String PATH = "/v1/reservations/{reservation_id}";
     private static final List<String> CARDS = List.of("pays", "times_out", "declined");
-    private static final List<String> DESK =
-            List.of("check-in", "check-in", "check-out", "no-show", "cancel");
+    private static final List<String> DESK = List.of("check-in", "check-in", "check-out", "no-show", "cancel");
 
     final String name;
 
@@ -47,18 +46,8 @@ final class Lodger {
     }
 
     void arrive() {
-        Map<String, Object> money =
-                Map.of(
-                        "transaction_id",
-                        name,
-                        "from_account",
-                        "bank",
-                        "to_account",
-                        name,
-                        "currency",
-                        "USD",
-                        "amount",
-                        MONEY);
+        Map<String, Object> money = Map.of(
+                "transaction_id", name, "from_account", "bank", "to_account", name, "currency", "USD", "amount", MONEY);
         errands.call(
                 books.wallet(),
                 Call.OPEN,
@@ -70,19 +59,12 @@ final class Lodger {
         Map<String, Object> draft = stay();
         draft.putAll(Map.of("hotel_id", "h1", "room_type", "double", "idempotency_key", name));
         draft.putAll(Map.of("guest", Map.of("name", name), "check_in", today.toString()));
-        errands.call(
-                books.hotel(),
-                "POST /v1/reservations/draft",
-                draft,
-                answer -> {
-                    if (answer instanceof Answer.Accepted accepted) {
-                        id = Buyers.text(accepted, "reservation_id");
-                        byCard(
-                                "POST /v1/reservations",
-                                new TreeMap<>(),
-                                () -> act(chance.between(1, 6)));
-                    }
-                });
+        errands.call(books.hotel(), "POST /v1/reservations/draft", draft, answer -> {
+            if (answer instanceof Answer.Accepted accepted) {
+                id = Buyers.text(accepted, "reservation_id");
+                byCard("POST /v1/reservations", new TreeMap<>(), () -> act(chance.between(1, 6)));
+            }
+        });
     }
 
     private Map<String, Object> stay() {
@@ -117,13 +99,10 @@ final class Lodger {
 
     private void byCard(String endpoint, Map<String, Object> fields, Runnable then) {
         fields.put("return_url", RETURN_URL);
-        call(
-                endpoint,
-                fields,
-                answer -> {
-                    waiting--;
-                    then.run();
-                });
+        call(endpoint, fields, answer -> {
+            waiting--;
+            then.run();
+        });
         waiting++;
         errands.later(this::visitPage);
     }
@@ -137,23 +116,19 @@ final class Lodger {
         if (chance.percent(15)) {
             desk(() -> {});
         }
-        read(
-                told -> {
-                    String card = chance.pick(CARDS);
-                    errands.call(
-                            books.payments(),
-                            "POST /sandbox/payments/{payment_id}/pay",
-                            Map.of("payment_id", newestPayment(told), "card", card),
-                            tried -> {
-                                if (chance.percent(card.equals("declined") ? 60 : 15)) {
-                                    call(
-                                            "POST /v1/reservations",
-                                            Map.of("account_id", name),
-                                            paid -> {});
-                                }
-                                again.run();
-                            });
-                });
+        read(told -> {
+            String card = chance.pick(CARDS);
+            errands.call(
+                    books.payments(),
+                    "POST /sandbox/payments/{payment_id}/pay",
+                    Map.of("payment_id", newestPayment(told), "card", card),
+                    tried -> {
+                        if (chance.percent(card.equals("declined") ? 60 : 15)) {
+                            call("POST /v1/reservations", Map.of("account_id", name), paid -> {});
+                        }
+                        again.run();
+                    });
+        });
     }
 
     private static String newestPayment(Map<String, Object> told) {
@@ -170,10 +145,7 @@ final class Lodger {
 
     /** Reads the reservation. */
     void read(Consumer<Map<String, Object>> then) {
-        call(
-                "GET " + PATH,
-                Map.of(),
-                answer -> then.accept(Members.of(((Answer.Accepted) answer).document())));
+        call("GET " + PATH, Map.of(), answer -> then.accept(Members.of(((Answer.Accepted) answer).document())));
     }
 
     private void call(String endpoint, Map<String, Object> fields, Consumer<Answer> then) {

@@ -54,19 +54,10 @@ public final class PaymentSimulation {
      * @param archives whether finished rows leave memory at once
      */
     public static List<Feature<?>> features(Chance entropy, boolean archives) {
-        PaymentSettings settings =
-                new PaymentSettings(
-                        () -> "http://node",
-                        "",
-                        Set.of(),
-                        PaymentSettings.Stripe.NONE,
-                        Optional.empty(),
-                        entropy);
+        PaymentSettings settings = new PaymentSettings(
+                () -> "http://node", "", Set.of(), PaymentSettings.Stripe.NONE, Optional.empty(), entropy);
         int kept = archives ? 0 : Integer.MAX_VALUE;
-        return List.of(
-                new WalletFeature(),
-                new HotelFeature(settings, kept),
-                new PaymentFeature(settings, kept));
+        return List.of(new WalletFeature(), new HotelFeature(settings, kept), new PaymentFeature(settings, kept));
     }
 
     static Drawn drawn(Chance chance) {

@@ -46,12 +46,7 @@ final class ProviderPost {
 
     private record Letter(Life sender, String id) {}
 
-    ProviderPost(
-            Chance chance,
-            Stage stage,
-            PaymentFeature payments,
-            List<Feature<?>> features,
-            PageVisits visits) {
+    ProviderPost(Chance chance, Stage stage, PaymentFeature payments, List<Feature<?>> features, PageVisits visits) {
         this.scheduler = stage.scheduler();
         this.chance = chance;
         this.stage = stage;
@@ -93,17 +88,10 @@ final class ProviderPost {
             Letter id = new Letter(life, feature.name() + " " + effect.id());
             if (onTheWay.getOrDefault(id, 0L) <= scheduler.now()) {
                 onTheWay.put(id, scheduler.now() + TIMEOUT_NANOS);
-                carry(
-                        effect.call(),
-                        result -> {
-                            onTheWay.remove(id);
-                            life.post(
-                                    there ->
-                                            there.submit(
-                                                    feature,
-                                                    effect.then().apply(result),
-                                                    reply -> {}));
-                        });
+                carry(effect.call(), result -> {
+                    onTheWay.remove(id);
+                    life.post(there -> there.submit(feature, effect.then().apply(result), reply -> {}));
+                });
             }
         }
     }
@@ -117,8 +105,7 @@ final class ProviderPost {
                 scheduler.after(chance.nanos(WAY_NANOS_MAX), () -> deliver(letter, again -> {}));
             }
             scheduler.after(
-                    chance.nanos(WAY_NANOS_MAX),
-                    () -> deliver(letter, result -> then.accept(isHeard ? result : LOST)));
+                    chance.nanos(WAY_NANOS_MAX), () -> deliver(letter, result -> then.accept(isHeard ? result : LOST)));
         } else {
             CallResult result = isLost ? LOST : CallResult.of(200, JsonMembers.NONE);
             scheduler.after(chance.nanos(WAY_NANOS_MAX), () -> then.accept(result));
@@ -130,9 +117,7 @@ final class ProviderPost {
                 payments,
                 NOTICES,
                 new PageVisits.Visit(stage.epochNanos(), Map.of(), letter.headers(), letter.body()),
-                page ->
-                        then.accept(
-                                page.map(one -> CallResult.of(one.status(), JsonMembers.NONE))
-                                        .orElse(LOST)));
+                page -> then.accept(page.map(one -> CallResult.of(one.status(), JsonMembers.NONE))
+                        .orElse(LOST)));
     }
 }

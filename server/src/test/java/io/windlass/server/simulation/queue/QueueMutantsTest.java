@@ -16,63 +16,56 @@ import org.junit.jupiter.api.io.TempDir;
 /** Producers of messages under accidents, and bugs planted into the queue. */
 class QueueMutantsTest {
     private static final int SEEDS_MAX = 60;
-    private static final String QUEUE =
-            "verticles/features/src/main/java/io/windlass/features/queue/";
+    private static final String QUEUE = "verticles/features/src/main/java/io/windlass/features/queue/";
 
-    private static final List<Planted> PLANTED =
-            List.of(
-                    new Planted(
-                            "the id of a message is not kept",
-                            new SourceMutant(
-                                    QUEUE + "topics/Sent.java",
-                                    "if (id.isPresent()",
-                                    "if (id.filter(one -> false).isPresent()"),
-                            "doubled"),
-                    new Planted(
-                            "messages of one request are taken for each other",
-                            new SourceMutant(
-                                    QUEUE + "topics/Sent.java",
-                                    "put.offset, moment.sequence(), part,",
-                                    "put.offset, moment.sequence(), 0,"),
-                            "doubled"),
-                    new Planted(
-                            "a reader knows only what had come when it began to read",
-                            new SourceMutant(
-                                    "verticles/kernel/src/main/java/io/windlass/kernel/partition/"
-                                            + "Inquiries.java",
-                                    "sequence > now.get().sequence()",
-                                    "sequence > newest.sequence()"),
-                            "refused"),
-                    new Planted(
-                            "a rewrite drops the oldest retained message",
-                            new SourceMutant(
-                                    QUEUE + "state/RetainedMessages.java",
-                                    "return end > start",
-                                    "return end > start + 1"),
-                            "liveness"),
-                    new Planted(
-                            "an aborted transaction stays visible",
-                            new SourceMutant(
-                                    QUEUE + "state/Transactions.java",
-                                    "if (!isCommit) {",
-                                    "if (!isCommit && writer.offset < 0) {"),
-                            "state"),
-                    new Planted(
-                            "every transaction is committed",
-                            new SourceMutant(
-                                    QUEUE + "transactions/ParticipantCommand.java",
-                                    "ended.phase() == Transaction.Phase.COMMITTED",
-                                    "ended.phase() != Transaction.Phase.EMPTY"),
-                            "state"),
-                    new Planted(
-                            "compaction takes a message for its own successor",
-                            new SourceMutant(
-                                    QUEUE + "compaction/KeyOffsets.java",
-                                    "> offset + 1;",
-                                    "> offset;"),
-                            "state"));
+    private static final List<Planted> PLANTED = List.of(
+            new Planted(
+                    "the id of a message is not kept",
+                    new SourceMutant(
+                            QUEUE + "topics/Sent.java",
+                            "if (id.isPresent()",
+                            "if (id.filter(one -> false).isPresent()"),
+                    "doubled"),
+            new Planted(
+                    "messages of one request are taken for each other",
+                    new SourceMutant(
+                            QUEUE + "topics/Sent.java",
+                            "put.offset, moment.sequence(), part,",
+                            "put.offset, moment.sequence(), 0,"),
+                    "doubled"),
+            new Planted(
+                    "a reader knows only what had come when it began to read",
+                    new SourceMutant(
+                            "verticles/kernel/src/main/java/io/windlass/kernel/partition/" + "Inquiries.java",
+                            "sequence > now.get().sequence()",
+                            "sequence > newest.sequence()"),
+                    "refused"),
+            new Planted(
+                    "a rewrite drops the oldest retained message",
+                    new SourceMutant(
+                            QUEUE + "state/RetainedMessages.java", "return end > start", "return end > start + 1"),
+                    "liveness"),
+            new Planted(
+                    "an aborted transaction stays visible",
+                    new SourceMutant(
+                            QUEUE + "state/Transactions.java",
+                            "if (!isCommit) {",
+                            "if (!isCommit && writer.offset < 0) {"),
+                    "state"),
+            new Planted(
+                    "every transaction is committed",
+                    new SourceMutant(
+                            QUEUE + "transactions/ParticipantCommand.java",
+                            "ended.phase() == Transaction.Phase.COMMITTED",
+                            "ended.phase() != Transaction.Phase.EMPTY"),
+                    "state"),
+            new Planted(
+                    "compaction takes a message for its own successor",
+                    new SourceMutant(QUEUE + "compaction/KeyOffsets.java", "> offset + 1;", "> offset;"),
+                    "state"));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** A bug, and the message of the check that must find it. */
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
@@ -93,14 +86,7 @@ class QueueMutantsTest {
     @TestFactory
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
-                .map(
-                        planted ->
-                                planted.mutant()
-                                        .test(
-                                                planted.name(),
-                                                planted.foundBy(),
-                                                directory,
-                                                Sending.class,
-                                                SEEDS_MAX));
+                .map(planted ->
+                        planted.mutant().test(planted.name(), planted.foundBy(), directory, Sending.class, SEEDS_MAX));
     }
 }

@@ -67,15 +67,14 @@ final class QueueSimulation {
     private QueueSimulation(long seed) {
         this.chance = new Chance(seed);
         this.drawn = drawn(chance);
-        this.node =
-                new NodeUnderTest(
-                        scheduler,
-                        chance.fork(),
-                        drawn,
-                        Neighbours.NONE,
-                        new Lent(List.of(new WalletFeature(), queue)),
-                        List.of(new Ledger(1, new SharedChanges(), new Crossings())),
-                        trace);
+        this.node = new NodeUnderTest(
+                scheduler,
+                chance.fork(),
+                drawn,
+                Neighbours.NONE,
+                new Lent(List.of(new WalletFeature(), queue)),
+                List.of(new Ledger(1, new SharedChanges(), new Crossings())),
+                trace);
         this.faults = new Faults(scheduler, chance.fork(), drawn, node, trace);
     }
 
@@ -104,8 +103,7 @@ final class QueueSimulation {
             return Optional.empty();
         } catch (RuntimeException | Error e) {
             return Optional.of(
-                    new Result.Circumstances(run.drawn, run.faults.happened(), run.trace)
-                            .report("--seed " + seed, e));
+                    new Result.Circumstances(run.drawn, run.faults.happened(), run.trace).report("--seed " + seed, e));
         }
     }
 
@@ -125,8 +123,7 @@ final class QueueSimulation {
             Map<String, Object> clicks = Map.of("topic", "clicks", "retention_bytes", 1L);
             call("PUT /v1/topics/{topic}", clicks, made -> click(CLICKS));
         }
-        Optional<TransactionalWriter> writer =
-                chance.between(0, 1) == 0 ? Optional.of(writer()) : Optional.empty();
+        Optional<TransactionalWriter> writer = chance.between(0, 1) == 0 ? Optional.of(writer()) : Optional.empty();
         writer.ifPresent(TransactionalWriter::begin);
         until("a producer still waits", () -> faults.areOver() && producing + busy == 0);
         faults.end();
@@ -138,11 +135,8 @@ final class QueueSimulation {
         }
         writer.ifPresent(one -> readState(0, new TreeMap<>(), one::check));
         until("a partition is not read", () -> busy == 0);
-        acknowledged.forEach(
-                (value, place) ->
-                        Violation.unless(
-                                place.equals(found.get(value)),
-                                () -> "lost: " + value + " is not at " + place + ": " + found));
+        acknowledged.forEach((value, place) -> Violation.unless(
+                place.equals(found.get(value)), () -> "lost: " + value + " is not at " + place + ": " + found));
     }
 
     private TransactionalWriter writer() {
@@ -151,58 +145,36 @@ final class QueueSimulation {
                 chance.fork(),
                 (plan, then) -> {
                     busy++;
-                    new Caller(scheduler, chance, node, drawn.partitions())
-                            .run(
-                                    queue,
-                                    plan,
-                                    answer -> {
-                                        busy--;
-                                        then.accept(answer);
-                                    });
+                    new Caller(scheduler, chance, node, drawn.partitions()).run(queue, plan, answer -> {
+                        busy--;
+                        then.accept(answer);
+                    });
                 },
                 task -> {
                     busy++;
-                    scheduler.after(
-                            chance.nanos(drawn.faultNanos() / 15),
-                            () -> {
-                                busy--;
-                                task.run();
-                            });
+                    scheduler.after(chance.nanos(drawn.faultNanos() / 15), () -> {
+                        busy--;
+                        task.run();
+                    });
                 });
     }
 
     /** Reads the compacted topic into {@code values}, in one page after the other. */
-    private void readState(
-            long offset, Map<String, String> values, Consumer<Map<String, String>> then) {
+    private void readState(long offset, Map<String, String> values, Consumer<Map<String, String>> then) {
         Map<String, Object> wanted =
-                Map.of(
-                        "topic",
-                        TransactionalWriter.TOPIC,
-                        "partition",
-                        "0",
-                        "offset",
-                        Long.toString(offset));
-        call(
-                "GET /v1/topics/{topic}/partitions/{partition}/messages",
-                wanted,
-                page -> {
-                    list(page, "messages")
-                            .forEach(
-                                    message ->
-                                            values.compute(
-                                                    (String) message.get("key"),
-                                                    (key, old) ->
-                                                            message.get("value")
-                                                                            instanceof String value
-                                                                    ? value
-                                                                    : null));
-                    long next = number(page, "next_offset");
-                    if (next > offset) {
-                        readState(next, values, then);
-                    } else {
-                        then.accept(values);
-                    }
-                });
+                Map.of("topic", TransactionalWriter.TOPIC, "partition", "0", "offset", Long.toString(offset));
+        call("GET /v1/topics/{topic}/partitions/{partition}/messages", wanted, page -> {
+            list(page, "messages")
+                    .forEach(message -> values.compute(
+                            (String) message.get("key"),
+                            (key, old) -> message.get("value") instanceof String value ? value : null));
+            long next = number(page, "next_offset");
+            if (next > offset) {
+                readState(next, values, then);
+            } else {
+                then.accept(values);
+            }
+        });
     }
 
     private void until(String late, BooleanSupplier isDone) {
@@ -226,40 +198,28 @@ final class QueueSimulation {
             values.add(value);
             messages.add(Map.of("key", producer, "value", value, "message_id", value));
         }
-        call(
-                "POST /v1/topics/{topic}/messages",
-                fields("messages", messages),
-                answer -> {
-                    List<Map<String, Object>> results = list(answer, "results");
-                    for (int i = 0; i < values.size(); i++) {
-                        Map<String, Object> place = results.get(i);
-                        acknowledged.put(
-                                values.get(i), place.get("partition") + ":" + place.get("offset"));
-                    }
-                    scheduler.after(
-                            chance.nanos(drawn.thinkNanos()),
-                            () -> send(producer, first + values.size()));
-                });
+        call("POST /v1/topics/{topic}/messages", fields("messages", messages), answer -> {
+            List<Map<String, Object>> results = list(answer, "results");
+            for (int i = 0; i < values.size(); i++) {
+                Map<String, Object> place = results.get(i);
+                acknowledged.put(values.get(i), place.get("partition") + ":" + place.get("offset"));
+            }
+            scheduler.after(chance.nanos(drawn.thinkNanos()), () -> send(producer, first + values.size()));
+        });
     }
 
     /** Fills the log with messages that expire at once, for as long as there are accidents. */
     private void click(int left) {
         if (left > 0) {
             String value = "x".repeat(Math.min(4_000, drawn.first().log().frameBytesMax() / 4));
-            Map<String, Object> fields =
-                    Map.of("topic", "clicks", "messages", List.of(Map.of("value", value)));
-            call(
-                    "POST /v1/topics/{topic}/messages",
-                    fields,
-                    sent -> {
-                        busy++;
-                        scheduler.after(
-                                drawn.faultNanos() / CLICKS,
-                                () -> {
-                                    busy--;
-                                    click(left - 1);
-                                });
-                    });
+            Map<String, Object> fields = Map.of("topic", "clicks", "messages", List.of(Map.of("value", value)));
+            call("POST /v1/topics/{topic}/messages", fields, sent -> {
+                busy++;
+                scheduler.after(drawn.faultNanos() / CLICKS, () -> {
+                    busy--;
+                    click(left - 1);
+                });
+            });
         }
     }
 
@@ -274,16 +234,13 @@ final class QueueSimulation {
      * Reads a partition to its end; {@code next} has the number that each producer goes on with.
      */
     private void read(int lane, long offset, Map<String, Integer> next) {
-        page(
-                lane,
-                offset,
-                page -> {
-                    list(page, "messages").forEach(message -> look(lane, message, next));
-                    long behind = number(page, "next_offset");
-                    if (behind < number(page, "end_offset")) {
-                        read(lane, behind, next);
-                    }
-                });
+        page(lane, offset, page -> {
+            list(page, "messages").forEach(message -> look(lane, message, next));
+            long behind = number(page, "next_offset");
+            if (behind < number(page, "end_offset")) {
+                read(lane, behind, next);
+            }
+        });
     }
 
     private void page(int lane, long offset, Consumer<Map<String, Object>> then) {
@@ -317,19 +274,13 @@ final class QueueSimulation {
         return new TreeMap<>(Map.of("topic", "orders", name, value));
     }
 
-    private void call(
-            String endpoint, Map<String, Object> fields, Consumer<Map<String, Object>> then) {
+    private void call(String endpoint, Map<String, Object> fields, Consumer<Map<String, Object>> then) {
         busy++;
-        new Caller(scheduler, chance, node, drawn.partitions())
-                .ask(
-                        queue,
-                        new Call(endpoint, fields),
-                        answer -> {
-                            busy--;
-                            trace.add(endpoint + " " + fields.values() + " " + answer.getClass());
-                            Violation.unless(
-                                    answer instanceof Answer.Accepted, () -> "refused: " + answer);
-                            then.accept(Members.of(((Answer.Accepted) answer).document()));
-                        });
+        new Caller(scheduler, chance, node, drawn.partitions()).ask(queue, new Call(endpoint, fields), answer -> {
+            busy--;
+            trace.add(endpoint + " " + fields.values() + " " + answer.getClass());
+            Violation.unless(answer instanceof Answer.Accepted, () -> "refused: " + answer);
+            then.accept(Members.of(((Answer.Accepted) answer).document()));
+        });
     }
 }

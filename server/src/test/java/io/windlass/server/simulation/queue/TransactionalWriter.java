@@ -64,17 +64,12 @@ final class TransactionalWriter {
     }
 
     void begin() {
-        List<TopicCatalog.Edit> edits =
-                List.of(
-                        edit("cleanup.policy", "compact"),
-                        edit("max.compaction.lag.ms", "100"),
-                        edit("delete.retention.ms", "500"));
+        List<TopicCatalog.Edit> edits = List.of(
+                edit("cleanup.policy", "compact"),
+                edit("max.compaction.lag.ms", "100"),
+                edit("delete.retention.ms", "500"));
         run(
-                broker.change(
-                        0,
-                        new TopicCatalog.Change(
-                                TOPIC, TopicCatalog.Mode.PUT, Optional.empty(), edits),
-                        false),
+                broker.change(0, new TopicCatalog.Change(TOPIC, TopicCatalog.Mode.PUT, Optional.empty(), edits), false),
                 made -> restart());
     }
 
@@ -86,16 +81,10 @@ final class TransactionalWriter {
     private void restart() {
         run(
                 broker.transactions()
-                        .init(
-                                new Transactor(0, "writer", -1, -1),
-                                TransactionCoordinator.TIMEOUT_MILLIS_MAX),
+                        .init(new Transactor(0, "writer", -1, -1), TransactionCoordinator.TIMEOUT_MILLIS_MAX),
                 answer -> {
-                    session =
-                            new Transactor(
-                                    0,
-                                    "writer",
-                                    AnswerNumbers.of(answer, "producer"),
-                                    (int) AnswerNumbers.of(answer, "epoch"));
+                    session = new Transactor(
+                            0, "writer", AnswerNumbers.of(answer, "producer"), (int) AnswerNumbers.of(answer, "epoch"));
                     sequence = 0;
                     next();
                 });
@@ -103,12 +92,9 @@ final class TransactionalWriter {
 
     private void next() {
         if (left-- > 0) {
-            pause.accept(
-                    () ->
-                            run(
-                                    broker.transactions()
-                                            .extend(session, List.of(LANE), none -> {}),
-                                    begun -> send(new TreeMap<>(), chance.between(1, 4))));
+            pause.accept(() -> run(
+                    broker.transactions().extend(session, List.of(LANE), none -> {}),
+                    begun -> send(new TreeMap<>(), chance.between(1, 4))));
         }
     }
 
@@ -120,18 +106,16 @@ final class TransactionalWriter {
         String key = "k" + chance.between(1, KEYS);
         String value = chance.between(0, 4) == 0 ? null : left + " " + more + "x".repeat(200);
         written.put(key, value);
-        MemoryRecords batch =
-                MemoryRecords.withTransactionalRecords(
-                        Compression.NONE,
-                        session.producer(),
-                        (short) session.epoch(),
-                        sequence++,
-                        new SimpleRecord(
-                                1,
-                                key.getBytes(StandardCharsets.UTF_8),
-                                value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
-        Verb.Intent<Topics> append =
-                ((Read.Good<Verb.Intent<Topics>>) broker.append(0, LANE, batch.buffer())).value();
+        MemoryRecords batch = MemoryRecords.withTransactionalRecords(
+                Compression.NONE,
+                session.producer(),
+                (short) session.epoch(),
+                sequence++,
+                new SimpleRecord(
+                        1,
+                        key.getBytes(StandardCharsets.UTF_8),
+                        value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
+        Verb.Intent<Topics> append = ((Read.Good<Verb.Intent<Topics>>) broker.append(0, LANE, batch.buffer())).value();
         run(logs -> new Plan.Execute<>(append, Plan.Done::new), sent -> send(written, more - 1));
     }
 
@@ -141,34 +125,28 @@ final class TransactionalWriter {
             restart();
             return;
         }
-        run(
-                broker.transactions().end(session, dice > 2),
-                ended -> {
-                    if (dice > 2) {
-                        written.forEach(
-                                (key, value) -> committed.compute(key, (same, old) -> value));
-                    }
-                    next();
-                });
+        run(broker.transactions().end(session, dice > 2), ended -> {
+            if (dice > 2) {
+                written.forEach((key, value) -> committed.compute(key, (same, old) -> value));
+            }
+            next();
+        });
     }
 
     private void run(Plan<Topics> plan, Consumer<Answer> then) {
-        caller.accept(
-                plan,
-                answer -> {
-                    if (answer instanceof Rejected rejected
-                            && rejected.rejection().code().equals("producer-fenced")) {
-                        restart();
-                        return;
-                    }
-                    Violation.unless(answer instanceof Answer.Accepted, () -> "refused: " + answer);
-                    then.accept(answer);
-                });
+        caller.accept(plan, answer -> {
+            if (answer instanceof Rejected rejected
+                    && rejected.rejection().code().equals("producer-fenced")) {
+                restart();
+                return;
+            }
+            Violation.unless(answer instanceof Answer.Accepted, () -> "refused: " + answer);
+            then.accept(answer);
+        });
     }
 
     /** Checks the values that a reader of the whole topic ends up with. */
     void check(Map<String, String> read) {
-        Violation.unless(
-                read.equals(committed), () -> "state: " + read + " instead of " + committed);
+        Violation.unless(read.equals(committed), () -> "state: " + read + " instead of " + committed);
     }
 }

@@ -28,8 +28,7 @@ record Account(
         return with(newState, newLimit, newPosted, held, incoming, sequence);
     }
 
-    Account with(
-            int newState, long newLimit, BigInteger newPosted, BigInteger newHeld, long sequence) {
+    Account with(int newState, long newLimit, BigInteger newPosted, BigInteger newHeld, long sequence) {
         return with(newState, newLimit, newPosted, newHeld, incoming, sequence);
     }
 

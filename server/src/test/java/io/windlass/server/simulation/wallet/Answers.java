@@ -54,13 +54,9 @@ public final class Answers {
 
     /** The leader has seen all that had committed anywhere when the command was sent. */
     public void isNew(Call call, Reply reply, long known) {
-        boolean isNew =
-                reply.positions().stream().allMatch(position -> position.sequence() >= known);
+        boolean isNew = reply.positions().stream().allMatch(position -> position.sequence() >= known);
         Violation.unless(
-                isNew
-                        || reply.answer().equals(SharedTable.STALE)
-                        || isOfFirst(reply)
-                        || !call.isCommand(),
+                isNew || reply.answer().equals(SharedTable.STALE) || isOfFirst(reply) || !call.isCommand(),
                 () -> "an old answer: " + call + " got " + reply + " behind " + known);
     }
 
@@ -90,8 +86,7 @@ public final class Answers {
         }
         if (reply.answer() instanceof Malformed malformed) {
             Violation.unless(
-                    malformed.code().equals(Malformed.POSITION_EXPIRED),
-                    () -> call + " is malformed: " + text);
+                    malformed.code().equals(Malformed.POSITION_EXPIRED), () -> call + " is malformed: " + text);
             int asked = node.home(call);
             expired(ledgers.get(asked), call.id(), node.oldest(asked));
             return true;
@@ -102,20 +97,12 @@ public final class Answers {
         long sequence = sequence(reply.position());
         Violation.unless(
                 sequence <= node.committed(home),
-                () ->
-                        "I13: "
-                                + call
-                                + " was answered from "
-                                + sequence
-                                + ", not committed: "
-                                + text);
+                () -> "I13: " + call + " was answered from " + sequence + ", not committed: " + text);
         // What had committed before may still be read from the log, and answered.
         boolean isGathered =
                 call.isStriped() && (call.isPrepared() || call.fields().containsKey("account_id"));
-        boolean isOld =
-                isOfFirst(reply) || isGathered || call.is(Call.REGISTER) || !call.isCommand();
-        Violation.unless(
-                !life.hasFailed() || isOld, () -> "a failed replica has acknowledged " + call);
+        boolean isOld = isOfFirst(reply) || isGathered || call.is(Call.REGISTER) || !call.isCommand();
+        Violation.unless(!life.hasFailed() || isOld, () -> "a failed replica has acknowledged " + call);
         if (call.isPrepared() && text.startsWith("transfer-not-found")) {
             return false;
         }
@@ -129,8 +116,7 @@ public final class Answers {
             case Call.LOOK_UP -> lookUp(ledger, call, text, sequence);
             case Call.REGISTER -> registered(call, text);
             case Call.CURRENCIES -> currencies(ledger, text, sequence);
-            case Call.HOLD, Call.CAPTURE, Call.VOID, Call.GROUP, Call.REVERSE ->
-                    holds.check(ledger, call, reply, text);
+            case Call.HOLD, Call.CAPTURE, Call.VOID, Call.GROUP, Call.REVERSE -> holds.check(ledger, call, reply, text);
             case Call.RESOLVE -> resolved(ledger, call, reply, sequence);
             default -> account(ledger, call, text, sequence);
         }
@@ -140,9 +126,7 @@ public final class Answers {
     /** A duplicate gets its original answer as long as the log has the event. */
     static void expired(Ledger ledger, Ledger.Id id, long oldest) {
         long sequence = ledger.outcome(id).map(Ledger.Outcome::sequence).orElse(0L);
-        Violation.unless(
-                sequence < oldest,
-                () -> "I7: " + id + " is refused, whose event is kept: " + sequence);
+        Violation.unless(sequence < oldest, () -> "I7: " + id + " is refused, whose event is kept: " + sequence);
     }
 
     /** Whether a reply reports the first use of an id. */
@@ -176,25 +160,20 @@ public final class Answers {
 
     private static void currencies(Ledger ledger, String text, long sequence) {
         ledger.currencies()
-                .forEach(
-                        (code, at) ->
-                                Violation.unless(
-                                        at > sequence || text.contains('"' + code + '"'),
-                                        () -> "shared: " + code + " is not listed"));
+                .forEach((code, at) -> Violation.unless(
+                        at > sequence || text.contains('"' + code + '"'), () -> "shared: " + code + " is not listed"));
     }
 
     private void transfer(Ledger ledger, Call call, Reply reply, String text) {
         Optional<Fact.Wanted> begun = ledger.crossings().wanted(call.id());
         if (begun.isPresent() && text.startsWith(MISMATCH)) {
-            boolean isSame =
-                    begun.get().to().equals(call.text("to_account"))
-                            && begun.get().amount() == call.minorUnits();
+            boolean isSame = begun.get().to().equals(call.text("to_account"))
+                    && begun.get().amount() == call.minorUnits();
             Violation.unless(!isSame, "I7: the same transfer was called another: " + text);
             return;
         }
         Ledger.Outcome outcome =
-                ledger.outcome(call.id())
-                        .orElseThrow(() -> new Violation("I13: answered, not logged: " + text));
+                ledger.outcome(call.id()).orElseThrow(() -> new Violation("I13: answered, not logged: " + text));
         Balances.Transfer logged = outcome.transfer();
         boolean same = logged.to().equals(call.text("to_account")) && isAmount(logged, call);
         if (text.startsWith(MISMATCH)) {
@@ -213,8 +192,7 @@ public final class Answers {
             hasBalance(text, "to_balance", logged.to(), logged.toBalance());
             has(text, "\"time\":\"" + Timestamps.format(outcome.timeNanos()) + "\"");
         } else {
-            Violation.unless(
-                    text.startsWith(logged.word() + " "), () -> "I7: logged otherwise: " + text);
+            Violation.unless(text.startsWith(logged.word() + " "), () -> "I7: logged otherwise: " + text);
         }
         long told = sequence(reply.position());
         Violation.unless(told == outcome.sequence(), () -> "I7: another position: " + text);
@@ -237,8 +215,9 @@ public final class Answers {
 
     private static void lookUp(Ledger ledger, Call call, String text, long sequence) {
         if (text.startsWith("transfer-not-found")) {
-            boolean there =
-                    ledger.outcome(call.id()).filter(o -> o.sequence() <= sequence).isPresent();
+            boolean there = ledger.outcome(call.id())
+                    .filter(o -> o.sequence() <= sequence)
+                    .isPresent();
             Violation.unless(!there, () -> "I13: a transfer is not found: " + call.id());
             return;
         }
@@ -246,8 +225,7 @@ public final class Answers {
             return;
         }
         Ledger.Outcome outcome =
-                ledger.outcome(call.id())
-                        .orElseThrow(() -> new Violation("found, not logged: " + text));
+                ledger.outcome(call.id()).orElseThrow(() -> new Violation("found, not logged: " + text));
         has(text, at(ledger) + outcome.sequence() + "\"");
         has(text, outcome.transfer().word().isEmpty() ? "\"SUCCEEDED\"" : "\"REJECTED\"");
     }
@@ -259,8 +237,7 @@ public final class Answers {
             Violation.unless(!there, () -> "I13: an account has no handle: " + id);
             return;
         }
-        Account account =
-                ledger.balances().find(id).orElseThrow(() -> new Violation("nobody opened " + id));
+        Account account = ledger.balances().find(id).orElseThrow(() -> new Violation("nobody opened " + id));
         Handles.Account told = Handles.Account.of(accepted);
         Violation.unless(
                 told.handle() == account.handle() && told.currency() == account.currency(),
@@ -276,7 +253,8 @@ public final class Answers {
 
     static boolean isAmount(Balances.Transfer logged, Call call) {
         boolean yen = "JPY".equals(call.text("currency"));
-        return logged.amount() == call.minorUnits() && yen == !call.text("amount").contains(".");
+        return logged.amount() == call.minorUnits()
+                && yen == !call.text("amount").contains(".");
     }
 
     /** The partition that has answered, counted from 0. */

@@ -39,8 +39,7 @@ final class Attempts {
     }
 
     void unavailable(Call call, Unavailable answer) {
-        boolean mayBeExecuted =
-                answer.reason() == Reason.OUTCOME_UNKNOWN || answer.reason() == Reason.FAILED;
+        boolean mayBeExecuted = answer.reason() == Reason.OUTCOME_UNKNOWN || answer.reason() == Reason.FAILED;
         if (!mayBeExecuted) {
             notExecuted(call);
         }
@@ -58,11 +57,9 @@ final class Attempts {
     void decided(Call call, boolean replayed) {
         Ledger.Id id = call.id();
         if (replayed) {
-            Violation.unless(
-                    sent.get(id) > 1, () -> "I7: the only attempt is called a replay: " + id);
+            Violation.unless(sent.get(id) > 1, () -> "I7: the only attempt is called a replay: " + id);
         } else {
-            Violation.unless(
-                    decided.add(id), () -> "I7: two attempts were told to be the first: " + id);
+            Violation.unless(decided.add(id), () -> "I7: two attempts were told to be the first: " + id);
         }
     }
 

@@ -47,13 +47,7 @@ final class Balances {
      * @param toBalance likewise
      */
     record Transfer(
-            String id,
-            String from,
-            String to,
-            long amount,
-            String word,
-            String fromBalance,
-            String toBalance) {}
+            String id, String from, String to, long amount, String word, String fromBalance, String toBalance) {}
 
     /** Ids that begin with {@code j} have yen, all others dollars. */
     static String text(String accountId, BigInteger minorUnits) {
@@ -164,8 +158,7 @@ final class Balances {
     private Account move(Account before, Fact.Side side, BigInteger posted, long sequence) {
         Violation.unless(side.previous() == before.last(), "I4: a broken back-chain");
         Violation.unless(side.levels() == levels(before.version() + 1), "I4: wrong links");
-        Violation.unless(
-                BigInteger.valueOf(side.posted()).equals(posted), "I5: an unexpected balance");
+        Violation.unless(BigInteger.valueOf(side.posted()).equals(posted), "I5: an unexpected balance");
         Account after = before.with(before.state(), before.limit().longValue(), posted, sequence);
         put(after, false);
         return after;
@@ -199,13 +192,9 @@ final class Balances {
 
     private Transfer refuse(Fact.ReserveRefused fact) {
         Fact.Wanted wanted = fact.wanted();
-        String expected =
-                find(wanted.from())
-                        .map(
-                                from ->
-                                        Refusals.refusalToGive(
-                                                from, wanted.currency(), wanted.amount()))
-                        .orElse("source-not-found");
+        String expected = find(wanted.from())
+                .map(from -> Refusals.refusalToGive(from, wanted.currency(), wanted.amount()))
+                .orElse("source-not-found");
         expect(wanted, fact.code(), expected);
         return transfer(wanted, Refusals.word(fact.code()), "", "");
     }
@@ -220,10 +209,7 @@ final class Balances {
     private Transfer note(Fact.Noted fact, long sequence) {
         Fact.Wanted wanted = fact.wanted();
         long amount = wanted.amount();
-        expect(
-                wanted,
-                fact.code(),
-                expected(wanted.from(), wanted.to(), wanted.currency(), amount));
+        expect(wanted, fact.code(), expected(wanted.from(), wanted.to(), wanted.currency(), amount));
         if (fact.code() != 0) {
             return transfer(wanted, Refusals.word(fact.code()), "", "");
         }
@@ -240,10 +226,9 @@ final class Balances {
 
     private void credit(Fact.Credited fact, long sequence) {
         Fact.Wanted wanted = fact.wanted();
-        String expected =
-                find(wanted.to())
-                        .map(to -> Refusals.refusalToTake(to, wanted.currency()))
-                        .orElse("destination-not-found");
+        String expected = find(wanted.to())
+                .map(to -> Refusals.refusalToTake(to, wanted.currency()))
+                .orElse("destination-not-found");
         String word = Refusals.word(fact.code());
         Violation.unless(word.equals(expected), word + " was logged, and not " + expected);
         if (word.isEmpty()) {
@@ -264,27 +249,15 @@ final class Balances {
         owe(wanted.currency(), gone);
         return word.isEmpty()
                 ? transfer(
-                        wanted,
-                        word,
-                        from.text(after.posted()),
-                        text(wanted.to(), BigInteger.valueOf(fact.toPosted())))
+                        wanted, word, from.text(after.posted()), text(wanted.to(), BigInteger.valueOf(fact.toPosted())))
                 : transfer(wanted, word, "", "");
     }
 
-    static Transfer transfer(
-            Fact.Wanted wanted, String word, String fromBalance, String toBalance) {
-        return new Transfer(
-                wanted.id(),
-                wanted.from(),
-                wanted.to(),
-                wanted.amount(),
-                word,
-                fromBalance,
-                toBalance);
+    static Transfer transfer(Fact.Wanted wanted, String word, String fromBalance, String toBalance) {
+        return new Transfer(wanted.id(), wanted.from(), wanted.to(), wanted.amount(), word, fromBalance, toBalance);
     }
 
-    private Account touch(
-            Account before, Fact.Touched step, long posted, long held, long sequence) {
+    private Account touch(Account before, Fact.Touched step, long posted, long held, long sequence) {
         Violation.unless(step.handle() == before.handle(), "another account is touched");
         Violation.unless(step.previous() == before.last(), "I4: a broken back-chain");
         Violation.unless(step.levels() == levels(before.version() + 1), "I4: wrong links");
@@ -302,21 +275,14 @@ final class Balances {
     }
 
     /** Changes the three balances of an account. */
-    void post(
-            String accountId,
-            HoldFact.Posted fact,
-            long posted,
-            long held,
-            long incoming,
-            long sequence) {
+    void post(String accountId, HoldFact.Posted fact, long posted, long held, long incoming, long sequence) {
         Account before = byId.get(accountId);
         Violation.unless(fact.handle() == before.handle(), "another account is touched");
         Violation.unless(fact.previous() == before.last(), "I4: a broken back-chain");
         Violation.unless(fact.levels() == levels(before.version() + 1), "I4: wrong links");
         Account after = before.plus(posted, held, incoming, sequence);
         Violation.unless(
-                after.held().signum() >= 0 && after.incoming().signum() >= 0,
-                "I2: less than nothing is reserved");
+                after.held().signum() >= 0 && after.incoming().signum() >= 0, "I2: less than nothing is reserved");
         Violation.unless(fact.isOf(after), "I5: an unexpected balance");
         put(after, false);
     }

@@ -97,8 +97,7 @@ public final class Crossings {
 
     private Way way(Fact.Wanted wanted) {
         Way way = ways.get(id(wanted));
-        Violation.unless(
-                way != null && way.wanted().equals(wanted), "I16: nobody has reserved " + wanted);
+        Violation.unless(way != null && way.wanted().equals(wanted), "I16: nobody has reserved " + wanted);
         return way;
     }
 

@@ -41,14 +41,7 @@ public final class Deals implements Wishes {
         ids++;
         if (ids <= Names.STRIPED.size()) {
             return new Call(
-                    Call.OPEN,
-                    Map.of(
-                            "account_id",
-                            Names.STRIPED.get(ids - 1),
-                            "currency",
-                            "USD",
-                            "kind",
-                            "external"));
+                    Call.OPEN, Map.of("account_id", Names.STRIPED.get(ids - 1), "currency", "USD", "kind", "external"));
         }
         int dice = chance.between(1, 100);
         if (dice > 94) {
@@ -149,9 +142,7 @@ public final class Deals implements Wishes {
     }
 
     private String bank(String currency) {
-        return currency.equals("u") && chance.percent(50)
-                ? chance.pick(Names.STRIPED)
-                : names.bank(currency, home());
+        return currency.equals("u") && chance.percent(50) ? chance.pick(Names.STRIPED) : names.bank(currency, home());
     }
 
     private String customer(String currency, int home) {

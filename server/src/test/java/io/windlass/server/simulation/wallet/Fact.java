@@ -48,19 +48,11 @@ public interface Fact {
     int PAYMENT = 0x07;
 
     /** An account was opened. */
-    record Opened(long handle, String accountId, int currency, int kind, long limit)
-            implements Fact {}
+    record Opened(long handle, String accountId, int currency, int kind, long limit) implements Fact {}
 
     /** An account was frozen, unfrozen, closed or given a limit. */
     record Changed(
-            long handle,
-            long previous,
-            int state,
-            long limit,
-            long posted,
-            long held,
-            long incoming,
-            long version)
+            long handle, long previous, int state, long limit, long posted, long held, long incoming, long version)
             implements Fact {}
 
     /** One side of a transfer. */
@@ -98,14 +90,7 @@ public interface Fact {
             String reverses,
             long original,
             boolean hasDetails) {
-        Wanted(
-                String id,
-                int currency,
-                long amount,
-                String from,
-                String to,
-                String reverses,
-                long original) {
+        Wanted(String id, int currency, long amount, String from, String to, String reverses, long original) {
             this(id, currency, amount, from, to, reverses, original, false);
         }
     }
@@ -126,14 +111,7 @@ public interface Fact {
     record Credited(int sender, long number, Wanted wanted, int code, Touched to) implements Fact {}
 
     /** The held money was settled if the code is 0, otherwise released. */
-    record Ended(
-            int sender,
-            long number,
-            Wanted wanted,
-            int code,
-            long toPosted,
-            int partition,
-            Touched from)
+    record Ended(int sender, long number, Wanted wanted, int code, long toPosted, int partition, Touched from)
             implements Fact {}
 
     /** A message between the stripes of an account was received. */
@@ -151,8 +129,7 @@ public interface Fact {
     record Stirred() implements Fact {}
 
     /** A currency was registered. */
-    record Registered(long change, int number, int scale, String code, String name)
-            implements Shared {}
+    record Registered(long change, int number, int scale, String code, String name) implements Shared {}
 
     /** A version of the currency table was adopted. */
     record Adopted(long change, int edition) implements Shared {}
@@ -166,8 +143,7 @@ public interface Fact {
             int length = source.u32();
             int type = source.u16();
             int version = source.u16();
-            Violation.unless(
-                    version == 1 || type >>> 8 == PAYMENT, "an event has another version than 1");
+            Violation.unless(version == 1 || type >>> 8 == PAYMENT, "an event has another version than 1");
             long hash = Hashes.hash64(bytes, start, length);
             byte[] body = Arrays.copyOfRange(bytes, source.position(), start + length);
             facts.add(new Hashed(one(type, new Source(body)), hash));
@@ -192,8 +168,7 @@ public interface Fact {
             return moved(source);
         }
         if (type == CURRENCY_REGISTERED) {
-            return new Registered(
-                    source.u64(), source.u16(), source.u8(), source.text(), source.text());
+            return new Registered(source.u64(), source.u16(), source.u8(), source.text(), source.text());
         }
         if (type == EDITION_ADOPTED) {
             return new Adopted(source.u64(), source.u16());
@@ -205,8 +180,7 @@ public interface Fact {
             return HoldFact.read(type, source);
         }
         if (type == NOTED) {
-            return new Noted(
-                    wanted(source), 0, List.of(HoldFact.posted(source), HoldFact.posted(source)));
+            return new Noted(wanted(source), 0, List.of(HoldFact.posted(source), HoldFact.posted(source)));
         }
         if (type == NOTED_REFUSED) {
             return new Noted(wanted(source), source.u8(), List.of());
@@ -278,15 +252,7 @@ public interface Fact {
         String from = source.text();
         String to = source.text();
         Note note = (flags & 2) == 0 ? new Note("", 0, false) : note(source);
-        return new Wanted(
-                id,
-                currency,
-                amount,
-                from,
-                to,
-                note.reverses(),
-                note.original(),
-                note.hasDetails());
+        return new Wanted(id, currency, amount, from, to, note.reverses(), note.original(), note.hasDetails());
     }
 
     /** The parts of a note that rules depend on. */

@@ -40,42 +40,37 @@ public final class FeatureMutants {
 
     /** The twentieth event of an account leaves it one unit too much. */
     public static Lending losesABalance() {
-        return lending(
-                (type, isReplay, words, count) -> {
-                    if (isAccounts(type) && words[VERSION] == MUTANT_VERSION) {
-                        words[POSTED]++;
-                    }
-                    return true;
-                });
+        return lending((type, isReplay, words, count) -> {
+            if (isAccounts(type) && words[VERSION] == MUTANT_VERSION) {
+                words[POSTED]++;
+            }
+            return true;
+        });
     }
 
     /** An account has no version 20. */
     public static Lending skipsAVersion() {
-        return lending(
-                (type, isReplay, words, count) -> {
-                    if (isAccounts(type) && words[VERSION] == MUTANT_VERSION) {
-                        words[VERSION]++;
-                    }
-                    return true;
-                });
+        return lending((type, isReplay, words, count) -> {
+            if (isAccounts(type) && words[VERSION] == MUTANT_VERSION) {
+                words[VERSION]++;
+            }
+            return true;
+        });
     }
 
     /** A replay leaves out a change of an account. */
     public static Lending replaysOtherwise() {
-        return lending(
-                (type, isReplay, words, count) ->
-                        !isReplay || !isAccounts(type) || count % RARELY != 0);
+        return lending((type, isReplay, words, count) -> !isReplay || !isAccounts(type) || count % RARELY != 0);
     }
 
     /** A partition skips the fourth change of the shared tables. */
     public static Lending skipsASharedNumber() {
-        return lending(
-                (type, isReplay, words, count) -> {
-                    if (type.name().equals("currency-registry") && words[SHARED] == MUTANT_SHARED) {
-                        words[SHARED]++;
-                    }
-                    return true;
-                });
+        return lending((type, isReplay, words, count) -> {
+            if (type.name().equals("currency-registry") && words[SHARED] == MUTANT_SHARED) {
+                words[SHARED]++;
+            }
+            return true;
+        });
     }
 
     /** A change of the shared tables stays in the lowest partition. */
@@ -195,8 +190,7 @@ public final class FeatureMutants {
         }
     }
 
-    private record MutantTables(TableSource source, Bug bug, boolean isReplay)
-            implements TableSource {
+    private record MutantTables(TableSource source, Bug bug, boolean isReplay) implements TableSource {
         @Override
         public <R> Rows<R> rows(RowType<R> type) {
             return new MutantRows<>(source.rows(type), type, bug, isReplay, new int[1]);
@@ -208,8 +202,7 @@ public final class FeatureMutants {
         }
     }
 
-    private record MutantRows<R>(
-            Rows<R> rows, RowType<R> type, Bug bug, boolean isReplay, int[] puts)
+    private record MutantRows<R>(Rows<R> rows, RowType<R> type, Bug bug, boolean isReplay, int[] puts)
             implements Rows<R> {
         @Override
         public Optional<R> find(Key key) {

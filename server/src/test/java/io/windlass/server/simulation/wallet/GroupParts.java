@@ -54,8 +54,7 @@ final class GroupParts {
         legs.attempt(request.own(), false, fact.no());
         if (fact.no().isEmpty()) {
             Violation.unless(
-                    legs.abroad().isEmpty() && request.own().equals(request.legs()),
-                    "I19: a group moves at once");
+                    legs.abroad().isEmpty() && request.own().equals(request.legs()), "I19: a group moves at once");
             legs.confirm(false, groups, fact.accounts(), sequence);
         }
         return Verdicts.outcome(request, fact.no());

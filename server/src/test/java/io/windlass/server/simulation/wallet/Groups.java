@@ -97,8 +97,7 @@ final class Groups {
         Violation.unless(
                 hasMoved ? group.isDecided : group.isOver && !group.isDecided,
                 () -> "I19: a part ends as nobody has decided: " + group.group);
-        Violation.unless(
-                group.reserved.remove(partition), "I18: a part ends twice, or was never tried");
+        Violation.unless(group.reserved.remove(partition), "I18: a part ends twice, or was never tried");
         forget(key, group);
     }
 
@@ -139,8 +138,8 @@ final class Groups {
 
     /** A hold pays an account in another partition, or releases an amount that it expected. */
     void sent(String from, String hold, long paid, long released) {
-        TriedFact.Key key =
-                new TriedFact.Key(Hashes.ofTenantText(0, from), CommandId.of(hold).value());
+        TriedFact.Key key = new TriedFact.Key(
+                Hashes.ofTenantText(0, from), CommandId.of(hold).value());
         holds.get(key).sent.add(new Sent(paid, released));
     }
 
@@ -164,11 +163,9 @@ final class Groups {
 
     private Optional<Open> find(Ledger.Id id) {
         return open.values().stream()
-                .filter(
-                        group ->
-                                !group.isOver
-                                        && group.group.first().from().equals(id.source())
-                                        && group.group.first().id().equals(id.id()))
+                .filter(group -> !group.isOver
+                        && group.group.first().from().equals(id.source())
+                        && group.group.first().id().equals(id.id()))
                 .findFirst();
     }
 
@@ -179,9 +176,7 @@ final class Groups {
     }
 
     boolean areOver() {
-        return open.isEmpty()
-                && verdicts.areOver()
-                && holds.values().stream().allMatch(hold -> hold.sent.isEmpty());
+        return open.isEmpty() && verdicts.areOver() && holds.values().stream().allMatch(hold -> hold.sent.isEmpty());
     }
 
     @Override

@@ -112,9 +112,7 @@ public final class Habits implements Wishes {
     /** Uses few currency codes, so that they often exist already, sometimes with other details. */
     private Call register() {
         long scale = chance.percent(80) ? 2 : 3;
-        return new Call(
-                Call.REGISTER,
-                Map.of("code", "C" + chance.between(100, 120), "scale", scale, "name", "Coin"));
+        return new Call(Call.REGISTER, Map.of("code", "C" + chance.between(100, 120), "scale", scale, "name", "Coin"));
     }
 
     private Call open(String id) {
@@ -189,33 +187,21 @@ public final class Habits implements Wishes {
     private static Call lookUp(Call call) {
         return new Call(
                 Call.LOOK_UP,
-                Map.of(
-                        "transaction_id",
-                        call.text("transaction_id"),
-                        "from_account",
-                        call.text("from_account")));
+                Map.of("transaction_id", call.text("transaction_id"), "from_account", call.text("from_account")));
     }
 
     private Call action() {
         String id = anyone();
         return switch (chance.between(1, 5)) {
             case 1 ->
-                    new Call(
-                            ACTION + "freeze",
-                            Map.of(
-                                    ACCOUNT,
-                                    id,
-                                    "direction",
-                                    chance.pick(List.of("debit", "credit", "both"))));
+                new Call(
+                        ACTION + "freeze",
+                        Map.of(ACCOUNT, id, "direction", chance.pick(List.of("debit", "credit", "both"))));
             case 2 -> new Call(ACTION + "close", Map.of(ACCOUNT, id));
             case 3 ->
-                    new Call(
-                            ACTION + "limit",
-                            Map.of(
-                                    ACCOUNT,
-                                    id,
-                                    "overdraft_limit",
-                                    Integer.toString(chance.between(0, 80))));
+                new Call(
+                        ACTION + "limit",
+                        Map.of(ACCOUNT, id, "overdraft_limit", Integer.toString(chance.between(0, 80))));
             default -> new Call(ACTION + "unfreeze", Map.of(ACCOUNT, id));
         };
     }

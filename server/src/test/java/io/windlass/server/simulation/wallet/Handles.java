@@ -24,10 +24,7 @@ public final class Handles {
         static Account of(Answer.Accepted answer) {
             Map<String, Object> members = Members.of(answer.document());
             long detail = (Long) members.get("detail");
-            return new Account(
-                    (Long) members.get("handle"),
-                    (int) (detail & 0xFFFF),
-                    (int) (detail >>> 16) & 0xFF);
+            return new Account((Long) members.get("handle"), (int) (detail & 0xFFFF), (int) (detail >>> 16) & 0xFF);
         }
     }
 

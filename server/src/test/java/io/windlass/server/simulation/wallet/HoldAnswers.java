@@ -10,14 +10,13 @@ import java.util.Optional;
 
 /** Checks the answers to holds, groups and reversals: an id has one answer, the logged one (I7). */
 final class HoldAnswers {
-    private static final List<String> NOT_LOGGED =
-            List.of(
-                    "not-supported-across-partitions",
-                    "hold-not-found",
-                    "hold-expired",
-                    "hold-already-captured",
-                    "hold-already-voided",
-                    "transfer-not-settled");
+    private static final List<String> NOT_LOGGED = List.of(
+            "not-supported-across-partitions",
+            "hold-not-found",
+            "hold-expired",
+            "hold-already-captured",
+            "hold-already-voided",
+            "transfer-not-settled");
 
     private final Map<Ledger.Id, String> first = new HashMap<>();
 
@@ -34,12 +33,10 @@ final class HoldAnswers {
                 text.startsWith(word.isEmpty() ? call.is(Call.HOLD) ? "CREATED " : "DONE " : word),
                 () -> "I7: logged as " + word + ", told as " + text);
         Violation.unless(
-                reply.position().endsWith(":" + outcome.get().sequence()),
-                () -> "I7: another position: " + text);
+                reply.position().endsWith(":" + outcome.get().sequence()), () -> "I7: another position: " + text);
         String other = first.putIfAbsent(id, text);
         Violation.unless(
-                other == null || other.equals(text),
-                () -> "I7: two answers for " + id + ": " + other + " and " + text);
+                other == null || other.equals(text), () -> "I7: two answers for " + id + ": " + other + " and " + text);
     }
 
     private static Ledger.Id id(Call call) {
@@ -49,8 +46,6 @@ final class HoldAnswers {
         String from = call.text("from_account");
         return call.is(Call.HOLD) || call.is(Call.GROUP)
                 ? call.id()
-                : new Ledger.Id(
-                        new Pledges.Id(from, call.text("hold_id")).scope(),
-                        call.text("transaction_id"));
+                : new Ledger.Id(new Pledges.Id(from, call.text("hold_id")).scope(), call.text("transaction_id"));
     }
 }

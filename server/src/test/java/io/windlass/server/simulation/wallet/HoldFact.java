@@ -26,8 +26,7 @@ interface HoldFact extends Fact {
     }
 
     /** A hold was placed, or refused if there is a code; {@code to} may be empty. */
-    record Placed(
-            Fact.Wanted wanted, long seconds, int code, Optional<Posted> from, Optional<Posted> to)
+    record Placed(Fact.Wanted wanted, long seconds, int code, Optional<Posted> from, Optional<Posted> to)
             implements HoldFact {}
 
     /** A hold was captured, or the capture was refused if there is a code. */
@@ -44,8 +43,7 @@ interface HoldFact extends Fact {
             implements HoldFact {}
 
     /** The rest of a hold was released; without an id, the hold has expired. */
-    record Freed(Pledges.Id hold, String id, Posted from, Optional<Posted> to)
-            implements HoldFact {}
+    record Freed(Pledges.Id hold, String id, Posted from, Optional<Posted> to) implements HoldFact {}
 
     /** Reads an event of a type from {@link #FIRST} to {@link #LAST}. */
     static HoldFact read(int type, Source source) {
@@ -130,14 +128,7 @@ interface HoldFact extends Fact {
 
     static Posted posted(Source source) {
         int levels = source.u8();
-        Posted posted =
-                new Posted(
-                        source.u64(),
-                        source.u64(),
-                        source.u64(),
-                        source.u64(),
-                        source.u64(),
-                        levels);
+        Posted posted = new Posted(source.u64(), source.u64(), source.u64(), source.u64(), source.u64(), levels);
         source.position(source.position() + levels * Long.BYTES);
         return posted;
     }

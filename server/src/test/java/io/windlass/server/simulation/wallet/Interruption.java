@@ -36,24 +36,16 @@ final class Interruption {
 
     Interruption() {
         Chance chance = new Chance(1);
-        Drawn drawn =
-                Stream.generate(() -> Drawn.of(chance))
-                        .filter(one -> one.partitions() == PARTITIONS && one.rounds() == 0)
-                        .findFirst()
-                        .orElseThrow();
+        Drawn drawn = Stream.generate(() -> Drawn.of(chance))
+                .filter(one -> one.partitions() == PARTITIONS && one.rounds() == 0)
+                .findFirst()
+                .orElseThrow();
         SharedChanges shared = new SharedChanges();
         for (int number = 1; number <= PARTITIONS; number++) {
             ledgers.add(new Ledger(number, shared, crossings));
         }
-        this.node =
-                new NodeUnderTest(
-                        scheduler,
-                        chance.fork(),
-                        drawn,
-                        Neighbours.NONE,
-                        new Lending.Honest(),
-                        ledgers,
-                        new Trace(scheduler));
+        this.node = new NodeUnderTest(
+                scheduler, chance.fork(), drawn, Neighbours.NONE, new Lending.Honest(), ledgers, new Trace(scheduler));
         this.answers = new Answers(ledgers, () -> false);
     }
 
@@ -144,7 +136,6 @@ final class Interruption {
     /** A call that opens an account. */
     static Call open(String accountId) {
         String kind = accountId.contains("bank") ? "external" : "customer";
-        return new Call(
-                Call.OPEN, Map.of("account_id", accountId, "currency", "USD", "kind", kind));
+        return new Call(Call.OPEN, Map.of("account_id", accountId, "currency", "USD", "kind", kind));
     }
 }

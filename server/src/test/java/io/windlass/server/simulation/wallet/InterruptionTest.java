@@ -28,45 +28,30 @@ class InterruptionTest {
     /** Calls, and the balances that they leave the two customers with, in minor units. */
     private record Deal(String name, long alice, long shop, List<Call> calls) {}
 
-    private static final List<Deal> DEALS =
-            List.of(
-                    new Deal("a Saga", 500, 0, List.of(transfer(ALICE, "saga"))),
-                    new Deal("a transfer that is tried", 500, 0, List.of(transfer(ALICE, "tcc"))),
-                    new Deal("one that is refused", 0, 0, List.of(transfer(GHOST, "tcc"))),
-                    new Deal("a group", 500, 500, List.of(group(ALICE, SHOP))),
-                    new Deal("a group that is refused", 0, 0, List.of(group(ALICE, GHOST))),
-                    new Deal(
-                            "a hold that pays",
-                            400,
-                            0,
-                            List.of(
-                                    hold(),
-                                    onHold("capture", Map.of("amount", "4.00", "final", true)))),
-                    new Deal(
-                            "a hold that pays not",
-                            0,
-                            0,
-                            List.of(hold(), onHold("void", Map.of()))),
-                    new Deal(
-                            "a group that captures",
-                            500,
-                            500,
-                            List.of(openHold(), capturing(SHOP))),
-                    new Deal(
-                            "one that cannot",
-                            0,
-                            0,
-                            List.of(openHold(), capturing(GHOST), onHold("void", Map.of()))),
-                    new Deal("money back", 100, 0, List.of(transfer(ALICE, "saga"), reversal())));
+    private static final List<Deal> DEALS = List.of(
+            new Deal("a Saga", 500, 0, List.of(transfer(ALICE, "saga"))),
+            new Deal("a transfer that is tried", 500, 0, List.of(transfer(ALICE, "tcc"))),
+            new Deal("one that is refused", 0, 0, List.of(transfer(GHOST, "tcc"))),
+            new Deal("a group", 500, 500, List.of(group(ALICE, SHOP))),
+            new Deal("a group that is refused", 0, 0, List.of(group(ALICE, GHOST))),
+            new Deal(
+                    "a hold that pays",
+                    400,
+                    0,
+                    List.of(hold(), onHold("capture", Map.of("amount", "4.00", "final", true)))),
+            new Deal("a hold that pays not", 0, 0, List.of(hold(), onHold("void", Map.of()))),
+            new Deal("a group that captures", 500, 500, List.of(openHold(), capturing(SHOP))),
+            new Deal("one that cannot", 0, 0, List.of(openHold(), capturing(GHOST), onHold("void", Map.of()))),
+            new Deal("money back", 100, 0, List.of(transfer(ALICE, "saga"), reversal())));
 
     @TestFactory
     Stream<DynamicTest> aDealEndsOnceWhereverThePowerFails() {
-        return DEALS.stream()
-                .map(deal -> DynamicTest.dynamicTest(deal.name, () -> interruptEverywhere(deal)));
+        return DEALS.stream().map(deal -> DynamicTest.dynamicTest(deal.name, () -> interruptEverywhere(deal)));
     }
 
     private static void interruptEverywhere(Deal deal) {
-        List<Call> accounts = Stream.of(BANK, ALICE, SHOP).map(Interruption::open).toList();
+        List<Call> accounts =
+                Stream.of(BANK, ALICE, SHOP).map(Interruption::open).toList();
         int steps = 0;
         for (boolean isInterrupted = true; isInterrupted; steps++) {
             Interruption node = new Interruption();
@@ -110,19 +95,8 @@ class InterruptionTest {
 
     /** The hold pays Alice, and the bank pays {@code second}. */
     private static Call capturing(String second) {
-        Object capture =
-                Map.of(
-                        "op",
-                        "capture",
-                        "hold_id",
-                        "h-1",
-                        "from_account",
-                        BANK,
-                        "to_account",
-                        ALICE);
-        return new Call(
-                Call.GROUP,
-                Map.of("transaction_id", "g-1", "legs", List.of(capture, leg(BANK, second))));
+        Object capture = Map.of("op", "capture", "hold_id", "h-1", "from_account", BANK, "to_account", ALICE);
+        return new Call(Call.GROUP, Map.of("transaction_id", "g-1", "legs", List.of(capture, leg(BANK, second))));
     }
 
     private static Call onHold(String action, Map<String, Object> more) {

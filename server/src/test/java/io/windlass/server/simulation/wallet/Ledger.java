@@ -102,8 +102,7 @@ public final class Ledger {
      */
     public void committed(int term, Proposal proposal, long seen) {
         Violation.unless(
-                proposal.firstSequence() == seen + 1,
-                () -> "I6: after " + seen + " comes " + proposal.firstSequence());
+                proposal.firstSequence() == seen + 1, () -> "I6: after " + seen + " comes " + proposal.firstSequence());
         List<Fact.Hashed> facts = Fact.read(proposal.bytes(), proposal.count());
         Frame frame = frame(proposal, facts);
         if (frame.firstSequence() <= size) {
@@ -117,10 +116,7 @@ public final class Ledger {
         }
         Violation.unless(
                 proposed.contains(frame),
-                () ->
-                        "I15: the frame at "
-                                + frame.firstSequence()
-                                + " was never proposed like this");
+                () -> "I15: the frame at " + frame.firstSequence() + " was never proposed like this");
         Violation.unless(frame.timeNanos() > lastTime, "I6: time does not increase");
         lastTime = frame.timeNanos();
         frames.put(frame.firstSequence(), frame);
@@ -158,10 +154,9 @@ public final class Ledger {
             currencies.put(registered.code(), size);
         }
         cross(fact);
-        Optional<Balances.Transfer> transfer =
-                fact instanceof TriedFact tried
-                        ? tries.apply(tried, size, lastTime)
-                        : balances.apply(fact, size, lastTime);
+        Optional<Balances.Transfer> transfer = fact instanceof TriedFact tried
+                ? tries.apply(tried, size, lastTime)
+                : balances.apply(fact, size, lastTime);
         crossings.checkSpendable();
         if (transfer.isPresent()) {
             Id id = new Id(transfer.get().from(), transfer.get().id());
@@ -195,8 +190,7 @@ public final class Ledger {
         long last = taken.getOrDefault(sender, 0L);
         boolean isStep = sender < 0;
         Violation.unless(
-                isStep ? number > last : number == last + 1,
-                "channels: " + number + " is taken after " + last);
+                isStep ? number > last : number == last + 1, "channels: " + number + " is taken after " + last);
         taken.put(sender, number);
     }
 

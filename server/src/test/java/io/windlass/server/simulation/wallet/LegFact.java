@@ -33,15 +33,7 @@ interface LegFact extends TriedFact {
      * @param to the receiver's
      * @param part the amount of a capture as text; empty for all that is left
      */
-    record Step(
-            int index,
-            int op,
-            Fact.Wanted wanted,
-            int from,
-            int to,
-            long seconds,
-            String part,
-            boolean isFinal) {
+    record Step(int index, int op, Fact.Wanted wanted, int from, int to, long seconds, String part, boolean isFinal) {
         Pledges.Id hold() {
             return new Pledges.Id(wanted.from(), wanted.id());
         }
@@ -65,8 +57,7 @@ interface LegFact extends TriedFact {
     record Part(Origin origin, int partition, boolean isReceiving) {}
 
     /** The coordinator has done all legs at once, or has refused one. */
-    record AtOnce(Request request, Optional<Failure> no, List<Posted> accounts)
-            implements LegFact {}
+    record AtOnce(Request request, Optional<Failure> no, List<Posted> accounts) implements LegFact {}
 
     /** The coordinator has tried the legs of its own payers. */
     record Opening(Request request, List<Posted> accounts) implements LegFact {}
@@ -80,22 +71,17 @@ interface LegFact extends TriedFact {
             implements LegFact, Taken {}
 
     /** The coordinator has received a part's answer; the last answer ends the group. */
-    record PartReply(int sender, long number, Part part, boolean isLast)
-            implements LegFact, Taken {}
+    record PartReply(int sender, long number, Part part, boolean isLast) implements LegFact, Taken {}
 
     static boolean has(int type) {
-        return type == CAPTURE_BEGUN
-                || type == CAPTURE_ENDED
-                || (type >= LEGS_MOVED && type <= PART_HEARD);
+        return type == CAPTURE_BEGUN || type == CAPTURE_ENDED || (type >= LEGS_MOVED && type <= PART_HEARD);
     }
 
     /** Reads an event of a type that it {@link #has}. */
     static LegFact read(int type, Source source) {
         return switch (type) {
-            case LEGS_MOVED ->
-                    new AtOnce(request(source), Optional.empty(), TriedFact.accounts(source));
-            case LEGS_REFUSED ->
-                    new AtOnce(request(source), Optional.of(TriedFact.failure(source)), List.of());
+            case LEGS_MOVED -> new AtOnce(request(source), Optional.empty(), TriedFact.accounts(source));
+            case LEGS_REFUSED -> new AtOnce(request(source), Optional.of(TriedFact.failure(source)), List.of());
             case LEGS_BEGUN -> {
                 Request request = request(source);
                 Fact.wanted(source);
@@ -110,8 +96,7 @@ interface LegFact extends TriedFact {
         int sender = source.u32();
         long number = source.u64();
         if (type == PART_ENDED) {
-            return new PartEnd(
-                    sender, number, part(source), source.u8() == 1, TriedFact.accounts(source));
+            return new PartEnd(sender, number, part(source), source.u8() == 1, TriedFact.accounts(source));
         }
         if (type != PART_TRIED) {
             source.position(source.position() + 32);
@@ -122,12 +107,7 @@ interface LegFact extends TriedFact {
         HoldFact.words(source);
         legs(source);
         source.u64();
-        return new PartTry(
-                sender,
-                number,
-                part,
-                TriedFact.possibleFailure(source),
-                TriedFact.accounts(source));
+        return new PartTry(sender, number, part, TriedFact.possibleFailure(source), TriedFact.accounts(source));
     }
 
     private static LegFact capture(Source source) {
@@ -169,17 +149,14 @@ interface LegFact extends TriedFact {
             int to = source.u32();
             long amount = source.u64();
             int currency = source.u16();
-            Fact.Wanted wanted =
-                    new Fact.Wanted(
-                            HoldFact.words(source), currency, amount, payer, receiver, "", 0);
+            Fact.Wanted wanted = new Fact.Wanted(HoldFact.words(source), currency, amount, payer, receiver, "", 0);
             long seconds = source.u64();
             String part = source.text();
             int flags = source.u8();
             if ((flags & 2) != 0) {
                 Fact.note(source);
             }
-            Violation.unless(
-                    (flags & 4) == 0, "the simulated edge foresees no leg that funds another");
+            Violation.unless((flags & 4) == 0, "the simulated edge foresees no leg that funds another");
             legs.add(new Step(index, op, wanted, from, to, seconds, part, (flags & 1) != 0));
         }
         return legs;

@@ -37,10 +37,7 @@ final class Legs {
             Fact.Wanted wanted = leg.wanted();
             int source = isHere(leg.from()) ? toGive(wanted) : 0;
             int destination = isHere(leg.to()) ? toTake(wanted) : 0;
-            int code =
-                    source == 0 || destination == 0
-                            ? source + destination
-                            : Math.min(source, destination);
+            int code = source == 0 || destination == 0 ? source + destination : Math.min(source, destination);
             if (code != 0) {
                 return Optional.of(new Failure(index, code));
             }
@@ -77,26 +74,20 @@ final class Legs {
     }
 
     private int toGive(Fact.Wanted wanted) {
-        return Refusals.code(
-                account(wanted.from())
-                        .map(a -> Refusals.refusalToGive(a, wanted.currency(), wanted.amount()))
-                        .orElse("source-not-found"));
+        return Refusals.code(account(wanted.from())
+                .map(a -> Refusals.refusalToGive(a, wanted.currency(), wanted.amount()))
+                .orElse("source-not-found"));
     }
 
     private int toTake(Fact.Wanted wanted) {
-        return Refusals.code(
-                account(wanted.to())
-                        .map(account -> Refusals.refusalToTake(account, wanted.currency()))
-                        .orElse("destination-not-found"));
+        return Refusals.code(account(wanted.to())
+                .map(account -> Refusals.refusalToTake(account, wanted.currency()))
+                .orElse("destination-not-found"));
     }
 
     private Optional<Account> account(String id) {
         long[] sums = changes.getOrDefault(id, new long[3]);
-        return balances.find(id)
-                .map(
-                        account ->
-                                account.plus(
-                                        sums[0], sums[1] - (isNet() ? sums[2] : 0), sums[2], 0));
+        return balances.find(id).map(account -> account.plus(sums[0], sums[1] - (isNet() ? sums[2] : 0), sums[2], 0));
     }
 
     private boolean isNet() {
@@ -106,9 +97,7 @@ final class Legs {
     private long held(long[] sums) {
         return !isNet()
                 ? sums[1]
-                : sums[1] > 0
-                        ? Math.max(0, sums[1] - sums[2])
-                        : Math.min(0, sums[1] - Math.min(0, sums[2]));
+                : sums[1] > 0 ? Math.max(0, sums[1] - sums[2]) : Math.min(0, sums[1] - Math.min(0, sums[2]));
     }
 
     private void add(String id, long posted, long held, long incoming) {
@@ -122,9 +111,7 @@ final class Legs {
     void post(List<HoldFact.Posted> accounts, long sequence) {
         Violation.unless(accounts.size() == changes.size(), "I19: other accounts have changed");
         Iterator<HoldFact.Posted> told = accounts.iterator();
-        changes.forEach(
-                (id, sums) ->
-                        balances.post(id, told.next(), sums[0], held(sums), sums[2], sequence));
+        changes.forEach((id, sums) -> balances.post(id, told.next(), sums[0], held(sums), sums[2], sequence));
         owed.forEach(balances::owe);
     }
 }

@@ -20,12 +20,7 @@ public final class LogModel {
 
     /** The outcome of an id; a balance is empty if the answer has none. */
     public record Outcome(
-            long sequence,
-            String id,
-            boolean isDone,
-            long amount,
-            String fromBalance,
-            String toBalance) {}
+            long sequence, String id, boolean isDone, long amount, String fromBalance, String toBalance) {}
 
     /** A model without events. */
     public LogModel(int partitions) {
@@ -41,10 +36,9 @@ public final class LogModel {
      */
     public void check(List<Frame> frames) {
         long[] seen = new long[ledgers.size()];
-        for (Frame frame :
-                frames.stream()
-                        .sorted(Comparator.comparingLong(one -> one.events.timeNanos()))
-                        .toList()) {
+        for (Frame frame : frames.stream()
+                .sorted(Comparator.comparingLong(one -> one.events.timeNanos()))
+                .toList()) {
             int index = frame.partition - 1;
             ledgers.get(index).proposed(frame.events);
             ledgers.get(index).committed(frame.term, frame.events, seen[index]);
@@ -64,12 +58,7 @@ public final class LogModel {
     private static Outcome outcome(Ledger.Outcome logged) {
         Balances.Transfer one = logged.transfer();
         return new Outcome(
-                logged.sequence(),
-                one.id(),
-                one.word().isEmpty(),
-                one.amount(),
-                one.fromBalance(),
-                one.toBalance());
+                logged.sequence(), one.id(), one.word().isEmpty(), one.amount(), one.fromBalance(), one.toBalance());
     }
 
     /** The posted balance of an account after an event, in minor units. */

@@ -15,8 +15,7 @@ public final class Names {
     private static final List<String> KINDS = List.of("u-bank", "j-bank", "u-ghost", "j-ghost");
 
     /** The striped accounts, in dollars. Banks stay in one partition, as before an upgrade. */
-    public static final List<String> STRIPED =
-            List.of("u-striped-bank", "u-striped-fees", "u-striped-till");
+    public static final List<String> STRIPED = List.of("u-striped-bank", "u-striped-fees", "u-striped-till");
 
     private final int partitions;
     private final Map<String, List<String>> ids = new HashMap<>();

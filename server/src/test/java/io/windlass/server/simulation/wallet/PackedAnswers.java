@@ -35,11 +35,10 @@ final class PackedAnswers {
     /** The temporary refusal that a code stands for. */
     static Unavailable unavailable(Told told) {
         Violation.unless(told.isBare(), () -> "not executed, but: " + told);
-        Reason reason =
-                Arrays.stream(Reason.values())
-                        .filter(one -> one.number() == told.code())
-                        .findFirst()
-                        .orElseThrow();
+        Reason reason = Arrays.stream(Reason.values())
+                .filter(one -> one.number() == told.code())
+                .findFirst()
+                .orElseThrow();
         return new Unavailable(reason, "packed");
     }
 
@@ -62,10 +61,9 @@ final class PackedAnswers {
         if (isOther && ledgers.get(home).crossings().begun(parcel.call().id()).isPresent()) {
             return;
         }
-        Ledger.Outcome outcome =
-                ledgers.get(home)
-                        .outcome(parcel.call().id())
-                        .orElseThrow(() -> new Violation("I13: told, not logged: " + told));
+        Ledger.Outcome outcome = ledgers.get(home)
+                .outcome(parcel.call().id())
+                .orElseThrow(() -> new Violation("I13: told, not logged: " + told));
         Violation.unless(
                 told.position().sequence() <= node.committed(home),
                 () -> "I13: " + parcel + " was told, not committed: " + told);
@@ -76,9 +74,7 @@ final class PackedAnswers {
                     () -> "I7: the same transfer was called another: " + told);
             return;
         }
-        Violation.unless(
-                isSame(parcel, outcome),
-                () -> "I7: another transfer got the answer of the first: " + told);
+        Violation.unless(isSame(parcel, outcome), () -> "I7: another transfer got the answer of the first: " + told);
         attempts.decided(parcel.call(), told.isReplayed());
         compare(told, outcome, new Told.Place(home + 1, outcome.sequence()));
     }
@@ -91,20 +87,15 @@ final class PackedAnswers {
         Violation.unless(
                 told.position().equals(place) && told.timeNanos() == outcome.timeNanos(),
                 () -> "I7: another position than " + outcome + ": " + told);
-        boolean same =
-                isDone
-                        ? told.fromBalance() == units(logged.fromBalance())
-                                && told.toBalance() == units(logged.toBalance())
-                        : told.fromBalance() == 0 && told.toBalance() == 0;
-        Violation.unless(
-                same && told.hasBalances() == isDone,
-                () -> "I7: other balances than " + logged + ": " + told);
+        boolean same = isDone
+                ? told.fromBalance() == units(logged.fromBalance()) && told.toBalance() == units(logged.toBalance())
+                : told.fromBalance() == 0 && told.toBalance() == 0;
+        Violation.unless(same && told.hasBalances() == isDone, () -> "I7: other balances than " + logged + ": " + told);
     }
 
     private static boolean isSame(Parcel parcel, Ledger.Outcome outcome) {
         Balances.Transfer logged = outcome.transfer();
-        return logged.to().equals(parcel.call().text("to_account"))
-                && Answers.isAmount(logged, parcel.call());
+        return logged.to().equals(parcel.call().text("to_account")) && Answers.isAmount(logged, parcel.call());
     }
 
     private static long units(String amount) {

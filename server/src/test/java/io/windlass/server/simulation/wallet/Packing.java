@@ -122,8 +122,7 @@ final class Packing {
     }
 
     private static long handle(Optional<Handles.Account> account, String id) {
-        return account.map(Handles.Account::handle)
-                .orElseGet(() -> Parcel.nobodyBeside(Slots.of(0, id)));
+        return account.map(Handles.Account::handle).orElseGet(() -> Parcel.nobodyBeside(Slots.of(0, id)));
     }
 
     private Draft flawed(Call call, Flaw flaw) {

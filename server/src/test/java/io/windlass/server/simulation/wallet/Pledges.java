@@ -43,9 +43,7 @@ final class Pledges {
 
     /** Notes a hold that was opened. */
     void open(Fact.Wanted wanted, long seconds, long timeNanos, boolean isAcross) {
-        open.put(
-                new Id(wanted.from(), wanted.id()),
-                Pledge.of(wanted, seconds, timeNanos, isAcross));
+        open.put(new Id(wanted.from(), wanted.id()), Pledge.of(wanted, seconds, timeNanos, isAcross));
     }
 
     /** The hold, unless it has ended or a group has locked it until its decision. */
@@ -78,8 +76,7 @@ final class Pledges {
             long amount = wanted.amount();
             balances.post(wanted.from(), fact.from().orElseThrow(), 0, amount, 0, sequence);
             fact.to().ifPresent(to -> balances.post(wanted.to(), to, 0, 0, amount, sequence));
-            Violation.unless(
-                    fact.to().isEmpty() == wanted.to().isEmpty(), "I2: nothing is to come in");
+            Violation.unless(fact.to().isEmpty() == wanted.to().isEmpty(), "I2: nothing is to come in");
             open(wanted, fact.seconds(), timeNanos, false);
         }
         return told(wanted.id(), wanted.from(), wanted.to(), wanted.amount(), word);
@@ -105,19 +102,12 @@ final class Pledges {
         String to = pledge.to().isEmpty() ? fact.to() : pledge.to();
         if (fact.code() == 0) {
             long amount = fact.amount();
-            Violation.unless(
-                    amount > 0 && amount <= pledge.remaining(), "I8: more is paid than was held");
+            Violation.unless(amount > 0 && amount <= pledge.remaining(), "I8: more is paid than was held");
             long left = fact.isFinal() ? 0 : pledge.remaining() - amount;
             Violation.unless(left == fact.remaining(), "I8: something else is left of a hold");
             long freed = pledge.remaining() - left;
             long due = pledge.to().isEmpty() ? 0 : freed;
-            balances.post(
-                    fact.hold().from(),
-                    fact.fromAfter().orElseThrow(),
-                    -amount,
-                    -freed,
-                    0,
-                    sequence);
+            balances.post(fact.hold().from(), fact.fromAfter().orElseThrow(), -amount, -freed, 0, sequence);
             if (pledge.isAcross()) {
                 balances.owe(pledge.currency(), amount);
                 groups.sent(fact.hold().from(), fact.hold().hold(), amount, freed - amount);
@@ -161,8 +151,7 @@ final class Pledges {
         return pledge;
     }
 
-    private static Balances.Transfer told(
-            String id, String scope, String to, long amount, String word) {
+    private static Balances.Transfer told(String id, String scope, String to, long amount, String word) {
         return new Balances.Transfer(id, scope, to, amount, word, "", "");
     }
 }

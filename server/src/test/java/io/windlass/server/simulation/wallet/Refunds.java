@@ -16,9 +16,7 @@ final class Refunds {
 
     /** The refusal of an amount that is too large, empty if it is not. */
     String refusal(Fact.Wanted wanted) {
-        boolean isTooMuch =
-                !wanted.reverses().isEmpty()
-                        && (wanted.amount() == 0 || wanted.amount() > left(wanted));
+        boolean isTooMuch = !wanted.reverses().isEmpty() && (wanted.amount() == 0 || wanted.amount() > left(wanted));
         return isTooMuch ? "reversal-exceeds-original" : "";
     }
 
@@ -39,8 +37,7 @@ final class Refunds {
         Violation.unless(
                 moved.getOrDefault(original, 0L) == wanted.original(),
                 () -> "I9: " + original + " has moved another amount: " + wanted);
-        Violation.unless(
-                wanted.amount() <= left(wanted), () -> "I9: more is given back: " + wanted);
+        Violation.unless(wanted.amount() <= left(wanted), () -> "I9: more is given back: " + wanted);
         given.merge(original, wanted.amount(), Long::sum);
     }
 

@@ -11,32 +11,27 @@ final class Refusals {
     private static final int CLOSED = 4;
 
     /** The refusals, indexed by their logged code. */
-    private static final List<String> WORDS =
-            List.of(
-                    "",
-                    "source-not-found",
-                    "destination-not-found",
-                    "source-closed",
-                    "source-frozen",
-                    "destination-closed",
-                    "destination-frozen",
-                    "currency-mismatch",
-                    "insufficient-funds",
-                    "balance-overflow",
-                    "hold-for-another-account",
-                    "capture-exceeds-hold",
-                    "reversal-exceeds-original",
-                    "transfer-cancelled",
-                    "hold-id-used",
-                    "hold-in-use");
+    private static final List<String> WORDS = List.of(
+            "",
+            "source-not-found",
+            "destination-not-found",
+            "source-closed",
+            "source-frozen",
+            "destination-closed",
+            "destination-frozen",
+            "currency-mismatch",
+            "insufficient-funds",
+            "balance-overflow",
+            "hold-for-another-account",
+            "capture-exceeds-hold",
+            "reversal-exceeds-original",
+            "transfer-cancelled",
+            "hold-id-used",
+            "hold-in-use");
 
     /** The reasons why a group finds no hold, from the code {@link #MISSING_FIRST} on. */
     private static final List<String> MISSING =
-            List.of(
-                    "hold-not-found",
-                    "hold-already-captured",
-                    "hold-already-voided",
-                    "hold-expired");
+            List.of("hold-not-found", "hold-already-captured", "hold-already-voided", "hold-expired");
 
     private static final int MISSING_FIRST = 25;
 
@@ -60,8 +55,7 @@ final class Refusals {
         String source = refusalToGive(from, currency, amount);
         String destination = refusalToTake(to, currency);
         boolean isSecond =
-                !destination.isEmpty()
-                        && (source.isEmpty() || WORDS.indexOf(destination) < WORDS.indexOf(source));
+                !destination.isEmpty() && (source.isEmpty() || WORDS.indexOf(destination) < WORDS.indexOf(source));
         return isSecond ? destination : source;
     }
 

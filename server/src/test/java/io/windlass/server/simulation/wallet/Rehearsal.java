@@ -35,10 +35,7 @@ final class Rehearsal {
         private static final Sums NONE = new Sums(0, 0, 0);
 
         Sums plus(Sums more, int times) {
-            return new Sums(
-                    posted + times * more.posted,
-                    held + times * more.held,
-                    incoming + times * more.incoming);
+            return new Sums(posted + times * more.posted, held + times * more.held, incoming + times * more.incoming);
         }
 
         /** The held and incoming amounts that a try reserves for this change. */
@@ -56,10 +53,9 @@ final class Rehearsal {
     void attempt(List<Step> legs, boolean isReceiving, Optional<TriedFact.Failure> told) {
         for (Step leg : legs) {
             String expected = isReceiving ? receive(leg) : pay(leg);
-            String word =
-                    told.filter(no -> no.leg() == leg.index())
-                            .map(no -> Refusals.word(no.code()))
-                            .orElse("");
+            String word = told.filter(no -> no.leg() == leg.index())
+                    .map(no -> Refusals.word(no.code()))
+                    .orElse("");
             Violation.unless(
                     expected.equals(Refusals.isMissingHold(word) ? MISSING : word),
                     () -> "I10: " + leg + " was logged as '" + word + "', not '" + expected + "'");
@@ -81,10 +77,9 @@ final class Rehearsal {
         }
         Fact.Wanted wanted = leg.wanted();
         boolean isAcross = leg.from() != leg.to();
-        String source =
-                account(wanted.from())
-                        .map(one -> Refusals.refusalToGive(one, wanted.currency(), wanted.amount()))
-                        .orElse("source-not-found");
+        String source = account(wanted.from())
+                .map(one -> Refusals.refusalToGive(one, wanted.currency(), wanted.amount()))
+                .orElse("source-not-found");
         if (leg.op() == LegFact.HOLD) {
             add(wanted.from(), 0, wanted.amount(), 0);
             placed.put(leg.hold(), wanted);
@@ -128,10 +123,9 @@ final class Rehearsal {
             return MISSING;
         }
         boolean isVoid = leg.op() == LegFact.VOID;
-        long asked =
-                leg.part().isEmpty()
-                        ? pledge.remaining()
-                        : Long.parseLong(leg.part().replace(".", ""));
+        long asked = leg.part().isEmpty()
+                ? pledge.remaining()
+                : Long.parseLong(leg.part().replace(".", ""));
         long amount = isVoid ? 0 : asked;
         if (amount > pledge.remaining()) {
             return "capture-exceeds-hold";
@@ -148,9 +142,8 @@ final class Rehearsal {
         if (isVoid || !pledge.to().isEmpty()) {
             return "";
         }
-        Fact.Wanted wanted =
-                new Fact.Wanted(
-                        id.hold(), pledge.currency(), amount, id.from(), leg.wanted().to(), "", 0);
+        Fact.Wanted wanted = new Fact.Wanted(
+                id.hold(), pledge.currency(), amount, id.from(), leg.wanted().to(), "", 0);
         return hand(new Step(leg.index(), leg.op(), wanted, leg.from(), leg.to(), 0, "", false));
     }
 
@@ -184,38 +177,35 @@ final class Rehearsal {
     void confirm(boolean wasTried, Groups groups, List<HoldFact.Posted> accounts, long sequence) {
         post(sums -> sums.plus(sums.reserve(), wasTried ? -1 : 0), accounts, sequence);
         owed.forEach(balances::owe);
-        after.forEach(
-                (id, pledge) -> {
-                    balances.pledges().keep(id, pledge, pledge.remaining());
-                    Fact.Wanted wanted = placed.get(id);
-                    if (pledge.isAcross() && wanted != null) {
-                        groups.expect(wanted);
-                    }
-                    if (pledge.isAcross() && paid.containsKey(id)) {
-                        long start = wanted == null ? before.get(id).remaining() : wanted.amount();
-                        long released = start - pledge.remaining() - paid.get(id);
-                        groups.sent(id.from(), id.hold(), paid.get(id), released);
-                    }
-                });
+        after.forEach((id, pledge) -> {
+            balances.pledges().keep(id, pledge, pledge.remaining());
+            Fact.Wanted wanted = placed.get(id);
+            if (pledge.isAcross() && wanted != null) {
+                groups.expect(wanted);
+            }
+            if (pledge.isAcross() && paid.containsKey(id)) {
+                long start = wanted == null ? before.get(id).remaining() : wanted.amount();
+                long released = start - pledge.remaining() - paid.get(id);
+                groups.sent(id.from(), id.hold(), paid.get(id), released);
+            }
+        });
     }
 
     /** An event may leave out an account only if nothing changes there. */
     private void post(UnaryOperator<Sums> step, List<HoldFact.Posted> accounts, long sequence) {
         Map<Long, HoldFact.Posted> told = new HashMap<>();
         accounts.forEach(account -> told.put(account.handle(), account));
-        changes.forEach(
-                (id, all) -> {
-                    Account account = balances.find(id).orElseThrow();
-                    HoldFact.Posted posted = told.remove(account.handle());
-                    Sums sums = step.apply(all);
-                    if (posted == null) {
-                        Violation.unless(sums.equals(Sums.NONE), "I19: " + id + " is left out");
-                        return;
-                    }
-                    Violation.unless(
-                            account.state() != Balances.CLOSED, "I10: a closed account changes");
-                    balances.post(id, posted, sums.posted, sums.held, sums.incoming, sequence);
-                });
+        changes.forEach((id, all) -> {
+            Account account = balances.find(id).orElseThrow();
+            HoldFact.Posted posted = told.remove(account.handle());
+            Sums sums = step.apply(all);
+            if (posted == null) {
+                Violation.unless(sums.equals(Sums.NONE), "I19: " + id + " is left out");
+                return;
+            }
+            Violation.unless(account.state() != Balances.CLOSED, "I10: a closed account changes");
+            balances.post(id, posted, sums.posted, sums.held, sums.incoming, sequence);
+        });
         Violation.unless(told.isEmpty(), "I19: other accounts have changed");
     }
 }

@@ -17,16 +17,15 @@ import java.util.Set;
  */
 public final class Settlement {
     private static final RowType<Debt> ROWS = new Layout();
-    private static final Set<String> OPEN =
-            Set.of(
-                    "open-transfers",
-                    "open-groups",
-                    "decided-transfers",
-                    "tried-holds",
-                    "branches",
-                    "open-hold-groups",
-                    "group-parts",
-                    "claimed-holds");
+    private static final Set<String> OPEN = Set.of(
+            "open-transfers",
+            "open-groups",
+            "decided-transfers",
+            "tried-holds",
+            "branches",
+            "open-hold-groups",
+            "group-parts",
+            "claimed-holds");
 
     /** The open sums by the two partitions, the lower number first, and the currency. */
     private final Map<Debt, BigInteger> sums = new HashMap<>();
@@ -52,18 +51,18 @@ public final class Settlement {
         Settlement settlement = new Settlement();
         for (Ledger ledger : ledgers) {
             Life life = node.up().orElseThrow().life(ledger.partition() - 1);
-            life.partition()
-                    .cut(
-                            (cut, moment) -> {
-                                cut.forEach(ROWS, row -> settlement.add(ledger.partition(), row));
-                                cut.parts().forEach(settlement::count);
-                                cut.release();
-                            });
+            life.partition().cut((cut, moment) -> {
+                cut.forEach(ROWS, row -> settlement.add(ledger.partition(), row));
+                cut.parts().forEach(settlement::count);
+                cut.release();
+            });
         }
         Violation.unless(
                 settlement.sums.values().stream().allMatch(sum -> sum.signum() == 0),
                 () -> "I16: partitions owe each other money at rest: " + settlement.sums);
-        long holds = ledgers.stream().mapToLong(one -> one.balances().pledges().across()).sum();
+        long holds = ledgers.stream()
+                .mapToLong(one -> one.balances().pledges().across())
+                .sum();
         Violation.unless(
                 settlement.open == holds,
                 () -> "rows of what has ended stay: " + settlement.open + " instead of " + holds);

@@ -49,14 +49,10 @@ final class StepFacts {
         Group group = new Group(List.of(new TriedFact.Leg(wanted, 0, other)), true);
         return switch (kind) {
             case 0 -> new Fact.Reserved(wanted, touched(accounts));
-            case 1 ->
-                    new Fact.Ended(
-                            -other, number, wanted, code, toBalance, other, touched(accounts));
+            case 1 -> new Fact.Ended(-other, number, wanted, code, toBalance, other, touched(accounts));
             case 2 -> new TriedFact.Begun(group, accounts);
             case 3 -> new TriedFact.Heard(-other, number, Groups.key(wanted), true, accounts);
-            default ->
-                    new TriedFact.Ended(
-                            -other, number, group, failure(code), fromBalance, toBalance, accounts);
+            default -> new TriedFact.Ended(-other, number, group, failure(code), fromBalance, toBalance, accounts);
         };
     }
 
@@ -72,11 +68,8 @@ final class StepFacts {
         Fact.Wanted wanted = Fact.wanted(new Source(source.blob()));
         return switch (demand) {
             case 0 -> new Fact.Credited(-other, number, wanted, code, touched(accounts));
-            case 1 ->
-                    new TriedFact.Tried(
-                            -other, number, Groups.key(wanted), failure(code), accounts);
-            default ->
-                    new TriedFact.BranchEnded(-other, number, Groups.key(wanted), true, accounts);
+            case 1 -> new TriedFact.Tried(-other, number, Groups.key(wanted), failure(code), accounts);
+            default -> new TriedFact.BranchEnded(-other, number, Groups.key(wanted), true, accounts);
         };
     }
 
@@ -86,14 +79,7 @@ final class StepFacts {
 
     private static Fact.Touched touched(List<Posted> accounts) {
         return accounts.stream()
-                .map(
-                        one ->
-                                new Fact.Touched(
-                                        one.handle(),
-                                        one.posted(),
-                                        one.held(),
-                                        one.previous(),
-                                        one.levels()))
+                .map(one -> new Fact.Touched(one.handle(), one.posted(), one.held(), one.previous(), one.levels()))
                 .findFirst()
                 .orElse(new Fact.Touched(0, 0, 0, 0, 0));
     }

@@ -19,17 +19,15 @@ final class Stripes {
         if (all.values().stream().noneMatch(one -> one.state() == Balances.CLOSED)) {
             return;
         }
-        BigInteger sum =
-                all.values().stream().map(Account::posted).reduce(BigInteger.ZERO, BigInteger::add);
-        boolean hasReserved =
-                all.values().stream().anyMatch(one -> one.held().add(one.incoming()).signum() != 0);
-        Violation.unless(
-                sum.signum() == 0 && !hasReserved,
-                () -> "I10: " + stripe.id() + " is closed and not empty");
+        BigInteger sum = all.values().stream().map(Account::posted).reduce(BigInteger.ZERO, BigInteger::add);
+        boolean hasReserved = all.values().stream()
+                .anyMatch(one -> one.held().add(one.incoming()).signum() != 0);
+        Violation.unless(sum.signum() == 0 && !hasReserved, () -> "I10: " + stripe.id() + " is closed and not empty");
     }
 
     boolean areAlike() {
         return byId.values().stream()
-                .allMatch(all -> all.values().stream().map(Account::state).distinct().count() == 1);
+                .allMatch(all ->
+                        all.values().stream().map(Account::state).distinct().count() == 1);
     }
 }

@@ -11,14 +11,7 @@ import java.util.Set;
  * @param flags 1 replayed, 2 pending, 4 and 8 the balances are there
  * @param position partition and sequence
  */
-public record Told(
-        int index,
-        int code,
-        int flags,
-        Place position,
-        long timeNanos,
-        long fromBalance,
-        long toBalance) {
+public record Told(int index, int code, int flags, Place position, long timeNanos, long fromBalance, long toBalance) {
     private static final int BYTES = 48;
     private static final int REPLAYED = 1;
     private static final int PENDING = 2;

@@ -54,16 +54,13 @@ interface TriedFact extends Fact {
     record Begun(Group group, List<Posted> accounts) implements TriedFact {}
 
     /** Another partition has reserved its part, or refuses. */
-    record Tried(int sender, long number, Key key, Optional<Failure> no, List<Posted> accounts)
-            implements Taken {}
+    record Tried(int sender, long number, Key key, Optional<Failure> no, List<Posted> accounts) implements Taken {}
 
     /** The coordinator has received a participant's answer, which may confirm the group. */
-    record Heard(int sender, long number, Key key, boolean isDecision, List<Posted> accounts)
-            implements Taken {}
+    record Heard(int sender, long number, Key key, boolean isDecision, List<Posted> accounts) implements Taken {}
 
     /** A participant has settled or released its money. */
-    record BranchEnded(int sender, long number, Key key, boolean isConfirmed, List<Posted> accounts)
-            implements Taken {}
+    record BranchEnded(int sender, long number, Key key, boolean isConfirmed, List<Posted> accounts) implements Taken {}
 
     /** The group has ended. */
     record Ended(
@@ -77,22 +74,14 @@ interface TriedFact extends Fact {
             implements Taken {}
 
     /** A hold for another partition was reserved if the code is 0, otherwise refused. */
-    record HoldTried(Fact.Wanted wanted, int partition, int code, List<Posted> accounts)
-            implements TriedFact {}
+    record HoldTried(Fact.Wanted wanted, int partition, int code, List<Posted> accounts) implements TriedFact {}
 
     /** The other partition accepted the hold if the code is 0; otherwise the hold is released. */
-    record HoldAnswered(
-            int sender,
-            long number,
-            Fact.Wanted wanted,
-            long seconds,
-            int code,
-            List<Posted> accounts)
+    record HoldAnswered(int sender, long number, Fact.Wanted wanted, long seconds, int code, List<Posted> accounts)
             implements Taken {}
 
     /** A hold's money has arrived, or was released. */
-    record Paid(int sender, long number, Key key, long paid, long released, Posted to)
-            implements Taken {}
+    record Paid(int sender, long number, Key key, long paid, long released, Posted to) implements Taken {}
 
     /** Reads an event of a type from {@link #FIRST} to {@link #LAST}. */
     static TriedFact read(int type, Source source) {
@@ -138,8 +127,7 @@ interface TriedFact extends Fact {
                 skipShare(source);
             }
             skipShare(source);
-            return new Paid(
-                    sender, number, key, paid, released & Long.MAX_VALUE, HoldFact.posted(source));
+            return new Paid(sender, number, key, paid, released & Long.MAX_VALUE, HoldFact.posted(source));
         }
         source.position(source.position() + 21);
         Optional<Failure> no = possibleFailure(source);

@@ -82,11 +82,7 @@ final class Tries {
     }
 
     private static void attempt(
-            Legs legs,
-            boolean isReserved,
-            Optional<Failure> told,
-            List<HoldFact.Posted> accounts,
-            long sequence) {
+            Legs legs, boolean isReserved, Optional<Failure> told, List<HoldFact.Posted> accounts, long sequence) {
         expect(legs.attempt(isReserved), told);
         if (told.isEmpty()) {
             legs.post(accounts, sequence);
@@ -94,8 +90,7 @@ final class Tries {
     }
 
     private static void expect(Optional<Failure> expected, Optional<Failure> told) {
-        Violation.unless(
-                expected.equals(told), () -> "I10: " + told + " was logged, and not " + expected);
+        Violation.unless(expected.equals(told), () -> "I10: " + told + " was logged, and not " + expected);
     }
 
     private Balances.Transfer end(TriedFact.Ended fact, long sequence) {
@@ -114,12 +109,10 @@ final class Tries {
                 : told(group, fact.no().map(Failure::code).orElse(0));
     }
 
-    private Optional<Balances.Transfer> hold(
-            TriedFact.HoldTried fact, long sequence, long timeNanos) {
+    private Optional<Balances.Transfer> hold(TriedFact.HoldTried fact, long sequence, long timeNanos) {
         Fact.Wanted wanted = fact.wanted();
         Group alone = new Group(List.of(new Leg(wanted, 0, fact.partition())), false);
-        Optional<Failure> no =
-                fact.code() == 0 ? Optional.empty() : Optional.of(new Failure(0, fact.code()));
+        Optional<Failure> no = fact.code() == 0 ? Optional.empty() : Optional.of(new Failure(0, fact.code()));
         attempt(legs(alone), true, no, fact.accounts(), sequence);
         if (no.isPresent()) {
             return Optional.of(told(alone, fact.code()));

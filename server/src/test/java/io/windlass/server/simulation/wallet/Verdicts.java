@@ -63,9 +63,7 @@ final class Verdicts {
     void left(Part part, boolean isConfirmed) {
         Open group = find(part);
         Violation.unless(
-                isConfirmed
-                        ? group.untried.isEmpty() && group.failure.isEmpty()
-                        : group.failure.isPresent(),
+                isConfirmed ? group.untried.isEmpty() && group.failure.isEmpty() : group.failure.isPresent(),
                 () -> "I19: a part ends as nobody has decided: " + group.request);
         Violation.unless(group.reserved.remove(part), "I18: a part ends twice, or was never tried");
     }

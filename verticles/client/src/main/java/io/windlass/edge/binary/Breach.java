@@ -15,10 +15,8 @@ record Breach(ProtocolError error, String detail) implements Payload {
 
     static Optional<Breach> read(ByteBuf payload) {
         return Texts.of(payload, DETAIL_LENGTH_AT, DETAIL_AT)
-                .flatMap(
-                        detail ->
-                                ProtocolError.of(payload.getUnsignedShortLE(payload.readerIndex()))
-                                        .map(error -> new Breach(error, detail)));
+                .flatMap(detail -> ProtocolError.of(payload.getUnsignedShortLE(payload.readerIndex()))
+                        .map(error -> new Breach(error, detail)));
     }
 
     @Override

@@ -17,10 +17,7 @@ record Call(int endpoint, ByteBuf body) implements Payload {
         int bodyBytes = payload.readableBytes() - Integer.BYTES;
         return bodyBytes < 0
                 ? Optional.empty()
-                : Optional.of(
-                        new Call(
-                                payload.getIntLE(at),
-                                payload.slice(at + Integer.BYTES, bodyBytes)));
+                : Optional.of(new Call(payload.getIntLE(at), payload.slice(at + Integer.BYTES, bodyBytes)));
     }
 
     @Override

@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param position the value of the HTTP header {@code Windlass-Position}; empty if there is none
  * @param body the JSON body in UTF-8, as in HTTP
  */
-public record CallReply(
-        int status, int flags, long retryAfterSeconds, String position, ByteBuf body)
+public record CallReply(int status, int flags, long retryAfterSeconds, String position, ByteBuf body)
         implements Payload {
     /** Flag: the request is a duplicate, and this is the original answer. */
     public static final int REPLAYED = 1;
@@ -32,13 +31,12 @@ public record CallReply(
         }
         int at = payload.readerIndex();
         int bodyAt = POSITION_AT + payload.getUnsignedShortLE(at + POSITION_LENGTH_AT);
-        return Optional.of(
-                new CallReply(
-                        payload.getUnsignedShortLE(at),
-                        payload.getUnsignedShortLE(at + FLAGS_AT),
-                        payload.getUnsignedIntLE(at + RETRY_AFTER_AT),
-                        position.get(),
-                        payload.slice(at + bodyAt, payload.readableBytes() - bodyAt)));
+        return Optional.of(new CallReply(
+                payload.getUnsignedShortLE(at),
+                payload.getUnsignedShortLE(at + FLAGS_AT),
+                payload.getUnsignedIntLE(at + RETRY_AFTER_AT),
+                position.get(),
+                payload.slice(at + bodyAt, payload.readableBytes() - bodyAt)));
     }
 
     @Override

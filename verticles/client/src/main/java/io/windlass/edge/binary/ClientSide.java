@@ -15,8 +15,9 @@ public final class ClientSide {
     private static final int PAYLOAD_BYTES_MAX = 16 << 20;
 
     /** The bit mask of all frame types. */
-    private static final long FEATURES =
-            Arrays.stream(FrameType.values()).mapToLong(type -> 1L << type.number()).sum();
+    private static final long FEATURES = Arrays.stream(FrameType.values())
+            .mapToLong(type -> 1L << type.number())
+            .sum();
 
     private final Receiver receiver;
     private final FrameSplitter splitter;
@@ -121,9 +122,7 @@ public final class ClientSide {
 
         @Override
         public void broken(Breach why) {
-            receiver.broken(
-                    why.error() + ": " + why.detail(),
-                    target -> FrameWriter.write(target, why, 0, 0));
+            receiver.broken(why.error() + ": " + why.detail(), target -> FrameWriter.write(target, why, 0, 0));
         }
     }
 
@@ -131,25 +130,17 @@ public final class ClientSide {
         long correlation = header.correlation();
         return switch (header.type()) {
             case HELLO_REPLY -> isGiven(HelloReply.read(payload), this::greet);
-            case CALL_REPLY ->
-                    isGiven(CallReply.read(payload), reply -> receiver.called(correlation, reply));
+            case CALL_REPLY -> isGiven(CallReply.read(payload), reply -> receiver.called(correlation, reply));
             case TRANSFERS_REPLY, SCORES_REPLY -> {
                 receiver.transferred(correlation, new PackedReplies(payload));
                 yield true;
             }
             case RESOLVE_REPLY ->
-                    isGiven(
-                            ResolveReply.read(payload),
-                            reply -> receiver.resolved(correlation, reply.handles()));
-            case CREDIT ->
-                    isGiven(Credit.read(payload), credit -> receiver.credited(credit.more()));
-            case GO_AWAY ->
-                    isGiven(GoAway.read(payload), away -> receiver.goingAway(away.millis()));
+                isGiven(ResolveReply.read(payload), reply -> receiver.resolved(correlation, reply.handles()));
+            case CREDIT -> isGiven(Credit.read(payload), credit -> receiver.credited(credit.more()));
+            case GO_AWAY -> isGiven(GoAway.read(payload), away -> receiver.goingAway(away.millis()));
             case MOVED -> isGiven(Moved.read(payload), receiver::moved);
-            case ERROR ->
-                    isGiven(
-                            Breach.read(payload),
-                            why -> receiver.refused(why.error() + ": " + why.detail()));
+            case ERROR -> isGiven(Breach.read(payload), why -> receiver.refused(why.error() + ": " + why.detail()));
             default -> false;
         };
     }

@@ -22,9 +22,7 @@ record FrameCheck(int payloadBytesMax) {
     Optional<Breach> header(ByteBuf bytes, int at) {
         int version = FrameHeader.version(bytes, at);
         if (version != FrameHeader.VERSION) {
-            return breach(
-                    ProtocolError.UNSUPPORTED_VERSION,
-                    "version " + version + ", this is " + FrameHeader.VERSION);
+            return breach(ProtocolError.UNSUPPORTED_VERSION, "version " + version + ", this is " + FrameHeader.VERSION);
         }
         Optional<FrameType> type = FrameType.of(FrameHeader.type(bytes, at));
         if (type.isEmpty()) {
@@ -39,25 +37,20 @@ record FrameCheck(int payloadBytesMax) {
 
     /** Checks the checksum of a complete frame with a valid header. */
     Optional<Breach> frame(FrameHeader header, ByteBuf bytes, int at) {
-        return header.fits(bytes, at)
-                ? Optional.empty()
-                : breach(ProtocolError.BAD_CHECKSUM, "the checksum is wrong");
+        return header.fits(bytes, at) ? Optional.empty() : breach(ProtocolError.BAD_CHECKSUM, "the checksum is wrong");
     }
 
     private Optional<Breach> length(FrameType type, ByteBuf bytes, int at) {
         long length = FrameHeader.payloadBytes(bytes, at);
         if (length > payloadBytesMax) {
             return breach(
-                    ProtocolError.PAYLOAD_TOO_LARGE,
-                    length + " bytes of payload, the limit is " + payloadBytesMax);
+                    ProtocolError.PAYLOAD_TOO_LARGE, length + " bytes of payload, the limit is " + payloadBytesMax);
         }
         long count = FrameHeader.itemCount(bytes, at);
         boolean fits = type.itemBytes() == 0 ? count == 0 : count * type.itemBytes() == length;
         return fits
                 ? Optional.empty()
-                : breach(
-                        ProtocolError.WRONG_LENGTH,
-                        count + " items in " + length + " bytes of " + type);
+                : breach(ProtocolError.WRONG_LENGTH, count + " items in " + length + " bytes of " + type);
     }
 
     private static Optional<Breach> breach(ProtocolError error, String detail) {

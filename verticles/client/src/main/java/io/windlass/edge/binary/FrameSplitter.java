@@ -131,10 +131,9 @@ final class FrameSplitter {
             breakOff(breach.get());
             return 0;
         }
-        int whole =
-                available < FrameHeader.BYTES
-                        ? FrameHeader.BYTES
-                        : FrameHeader.BYTES + (int) FrameHeader.payloadBytes(bytes, at);
+        int whole = available < FrameHeader.BYTES
+                ? FrameHeader.BYTES
+                : FrameHeader.BYTES + (int) FrameHeader.payloadBytes(bytes, at);
         return Math.max(0, whole - available);
     }
 

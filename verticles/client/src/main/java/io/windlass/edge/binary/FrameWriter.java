@@ -17,7 +17,6 @@ final class FrameWriter {
         target.writeZero(FrameHeader.BYTES);
         payload.write(target);
         int payloadBytes = target.writerIndex() - at - FrameHeader.BYTES;
-        new FrameHeader(payload.type(), payloadBytes, payload.itemCount(), correlation, tenant)
-                .write(target, at);
+        new FrameHeader(payload.type(), payloadBytes, payload.itemCount(), correlation, tenant).write(target, at);
     }
 }

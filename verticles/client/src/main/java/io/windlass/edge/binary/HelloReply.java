@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param itemsMax the maximum number of items in a frame
  * @param tenant the tenant of the client's key
  */
-public record HelloReply(long features, long credit, int payloadBytesMax, int itemsMax, int tenant)
-        implements Payload {
+public record HelloReply(long features, long credit, int payloadBytesMax, int itemsMax, int tenant) implements Payload {
     private static final int BYTES = 24;
     private static final int CREDIT_AT = 8;
     private static final int PAYLOAD_BYTES_AT = 12;
@@ -24,13 +23,12 @@ public record HelloReply(long features, long credit, int payloadBytesMax, int it
         int at = payload.readerIndex();
         return payload.readableBytes() < BYTES
                 ? Optional.empty()
-                : Optional.of(
-                        new HelloReply(
-                                payload.getLongLE(at),
-                                payload.getUnsignedIntLE(at + CREDIT_AT),
-                                payload.getIntLE(at + PAYLOAD_BYTES_AT),
-                                payload.getIntLE(at + ITEMS_AT),
-                                payload.getIntLE(at + TENANT_AT)));
+                : Optional.of(new HelloReply(
+                        payload.getLongLE(at),
+                        payload.getUnsignedIntLE(at + CREDIT_AT),
+                        payload.getIntLE(at + PAYLOAD_BYTES_AT),
+                        payload.getIntLE(at + ITEMS_AT),
+                        payload.getIntLE(at + TENANT_AT)));
     }
 
     @Override

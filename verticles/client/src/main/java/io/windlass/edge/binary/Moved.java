@@ -33,13 +33,11 @@ public record Moved(long epoch, List<Place> places) implements Payload {
             if (left < HOST_AT || left - HOST_AT < hostBytes(payload, at)) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    new Place(
-                            payload.getUnsignedShortLE(at),
-                            payload.getUnsignedShortLE(at + LAST_SLOT_AT),
-                            payload.getUnsignedShortLE(at + PORT_AT),
-                            payload.toString(
-                                    at + HOST_AT, hostBytes(payload, at), StandardCharsets.UTF_8)));
+            return Optional.of(new Place(
+                    payload.getUnsignedShortLE(at),
+                    payload.getUnsignedShortLE(at + LAST_SLOT_AT),
+                    payload.getUnsignedShortLE(at + PORT_AT),
+                    payload.toString(at + HOST_AT, hostBytes(payload, at), StandardCharsets.UTF_8)));
         }
 
         private static int hostBytes(ByteBuf payload, int at) {

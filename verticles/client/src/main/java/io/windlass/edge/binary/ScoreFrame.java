@@ -31,19 +31,11 @@ public final class ScoreFrame extends PackedFrame {
      * Appends a score with a tie-breaking sub-score. The other parameters are as in {@link
      * #addChange}.
      */
-    public void addScore(
-            long idHigh, long idLow, long leaderboard, String user, long score, long subScore) {
+    public void addScore(long idHigh, long idLow, long leaderboard, String user, long score, long subScore) {
         add(idHigh, idLow, leaderboard, user, score, subScore, ScoreLayout.SUB_SCORE);
     }
 
-    private void add(
-            long idHigh,
-            long idLow,
-            long leaderboard,
-            String user,
-            long value,
-            long subScore,
-            int flags) {
+    private void add(long idHigh, long idLow, long leaderboard, String user, long value, long subScore, int flags) {
         byte[] name = user.getBytes(StandardCharsets.UTF_8);
         if (name.length > USER_BYTES_MAX) {
             throw new IllegalArgumentException("the id of a user is too long: " + user);

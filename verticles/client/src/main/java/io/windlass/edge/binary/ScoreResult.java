@@ -16,14 +16,7 @@ import io.netty.buffer.ByteBuf;
  * @param partition the partition of the event, not negative
  */
 public record ScoreResult(
-        int index,
-        int code,
-        int flags,
-        long sequence,
-        long timeNanos,
-        long score,
-        long subScore,
-        int partition) {
+        int index, int code, int flags, long sequence, long timeNanos, long score, long subScore, int partition) {
     /** The result at an offset. */
     static ScoreResult read(ByteBuf bytes, int at) {
         TransferResult same = TransferResult.read(bytes, at);

@@ -33,8 +33,7 @@ record TransferCommand(
         long expectedVersion,
         long metadataHash) {
 
-    private static final int FLAGS =
-            TransferLayout.LINKED | TransferLayout.FINAL | TransferLayout.TCC;
+    private static final int FLAGS = TransferLayout.LINKED | TransferLayout.FINAL | TransferLayout.TCC;
 
     /** Whether the command at {@code at} has a known operation and no reserved bits set. */
     static boolean isSound(ByteBuf bytes, int at) {

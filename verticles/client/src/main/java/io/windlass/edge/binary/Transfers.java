@@ -14,13 +14,9 @@ import java.util.Optional;
 record Transfers(List<TransferCommand> commands) implements Payload {
 
     static Optional<Transfers> read(ByteBuf payload) {
-        List<TransferCommand> commands =
-                new ArrayList<>(payload.readableBytes() / TransferLayout.BYTES);
-        for (int at = payload.readerIndex();
-                at < payload.writerIndex();
-                at += TransferLayout.BYTES) {
-            if (at + TransferLayout.BYTES > payload.writerIndex()
-                    || !TransferCommand.isSound(payload, at)) {
+        List<TransferCommand> commands = new ArrayList<>(payload.readableBytes() / TransferLayout.BYTES);
+        for (int at = payload.readerIndex(); at < payload.writerIndex(); at += TransferLayout.BYTES) {
+            if (at + TransferLayout.BYTES > payload.writerIndex() || !TransferCommand.isSound(payload, at)) {
                 return Optional.empty();
             }
             commands.add(TransferCommand.read(payload, at));

@@ -17,8 +17,7 @@ record TransfersReply(List<TransferResult> results) implements Payload {
         if (payload.readableBytes() % ResultLayout.BYTES != 0) {
             return Optional.empty();
         }
-        List<TransferResult> results =
-                new ArrayList<>(payload.readableBytes() / ResultLayout.BYTES);
+        List<TransferResult> results = new ArrayList<>(payload.readableBytes() / ResultLayout.BYTES);
         for (int at = payload.readerIndex(); at < payload.writerIndex(); at += ResultLayout.BYTES) {
             results.add(TransferResult.read(payload, at));
         }

@@ -12,7 +12,6 @@ public record Account(String name, long handle, int currency, int scale) {
     private static final int SCALE_SHIFT = 16;
 
     static Account of(String name, long handle, long detail) {
-        return new Account(
-                name, handle, (int) detail & 0xFFFF, (int) (detail >>> SCALE_SHIFT) & 0xFF);
+        return new Account(name, handle, (int) detail & 0xFFFF, (int) (detail >>> SCALE_SHIFT) & 0xFF);
     }
 }

@@ -14,15 +14,14 @@ final class Accounts {
     private static final int KEPT_MAX = 100_000;
 
     private final Dispatch dispatch;
-    private final Map<String, Account> known =
-            new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1L;
+    private final Map<String, Account> known = new LinkedHashMap<>() {
+        private static final long serialVersionUID = 1L;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<String, Account> eldest) {
-                    return size() > KEPT_MAX;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Account> eldest) {
+            return size() > KEPT_MAX;
+        }
+    };
 
     Accounts(Dispatch dispatch) {
         this.dispatch = dispatch;
@@ -45,15 +44,12 @@ final class Accounts {
             int to = Math.min(missing.size(), from + NAMES_IN_FRAME);
             asked.add(ask(List.copyOf(missing.subList(from, to))));
         }
-        return Future.all(asked)
-                .map(
-                        all -> {
-                            for (int i = 0; i < asked.size(); i++) {
-                                all.<List<Account>>resultAt(i)
-                                        .forEach(account -> found.put(account.name(), account));
-                            }
-                            return names.stream().map(found::get).toList();
-                        });
+        return Future.all(asked).map(all -> {
+            for (int i = 0; i < asked.size(); i++) {
+                all.<List<Account>>resultAt(i).forEach(account -> found.put(account.name(), account));
+            }
+            return names.stream().map(found::get).toList();
+        });
     }
 
     private Future<List<Account>> ask(List<String> names) {

@@ -13,8 +13,7 @@ import io.windlass.edge.binary.CallReply;
  * @param position the value of the HTTP header {@code Windlass-Position}; empty if there is none
  * @param body the JSON body as in HTTP: a result or a problem document
  */
-public record CallAnswer(
-        int status, boolean isReplayed, long retryAfterSeconds, String position, Buffer body) {
+public record CallAnswer(int status, boolean isReplayed, long retryAfterSeconds, String position, Buffer body) {
 
     /** Copies a reply, whose bytes are valid only while it is handled. */
     static CallAnswer of(CallReply reply) {

@@ -18,12 +18,7 @@ import java.util.stream.Stream;
  * @param tls empty for connections without TLS
  */
 public record ClientOptions(
-        List<SocketAddress> nodes,
-        String key,
-        String agent,
-        Duration waitBudget,
-        int waitingMax,
-        Optional<Tls> tls) {
+        List<SocketAddress> nodes, String key, String agent, Duration waitBudget, int waitingMax, Optional<Tls> tls) {
     private static final Duration BUDGET = Duration.ofSeconds(10);
     private static final Duration GREETING = Duration.ofSeconds(1);
     private static final int WAITING_MAX = 65_536;
@@ -37,21 +32,15 @@ public record ClientOptions(
     public ClientOptions {
         nodes = List.copyOf(nodes);
         if (waitBudget.toMillis() < 1 || waitingMax < 1) {
-            throw new IllegalArgumentException(
-                    "waitBudget must be at least 1 ms and waitingMax at least 1, not "
-                            + waitBudget
-                            + " and "
-                            + waitingMax);
+            throw new IllegalArgumentException("waitBudget must be at least 1 ms and waitingMax at least 1, not "
+                    + waitBudget
+                    + " and "
+                    + waitingMax);
         }
     }
 
     /** Options without TLS. */
-    public ClientOptions(
-            List<SocketAddress> nodes,
-            String key,
-            String agent,
-            Duration waitBudget,
-            int waitingMax) {
+    public ClientOptions(List<SocketAddress> nodes, String key, String agent, Duration waitBudget, int waitingMax) {
         this(nodes, key, agent, waitBudget, waitingMax, Optional.empty());
     }
 
@@ -99,19 +88,13 @@ public record ClientOptions(
 
     /** Returns a copy that connects with TLS and trusts the authorities of the JVM. */
     public ClientOptions withTls() {
-        return new ClientOptions(
-                nodes, key, agent, waitBudget, waitingMax, Optional.of(new Tls(Optional.empty())));
+        return new ClientOptions(nodes, key, agent, waitBudget, waitingMax, Optional.of(new Tls(Optional.empty())));
     }
 
     /** Returns a copy that connects with TLS and trusts the certificates of a PEM file. */
     public ClientOptions withTls(Path authorities) {
         return new ClientOptions(
-                nodes,
-                key,
-                agent,
-                waitBudget,
-                waitingMax,
-                Optional.of(new Tls(Optional.of(authorities))));
+                nodes, key, agent, waitBudget, waitingMax, Optional.of(new Tls(Optional.of(authorities))));
     }
 
     /**

@@ -36,20 +36,12 @@ final class Dialer implements Link.Owner {
         this.nodes = new Nodes(options.nodes());
         int timeoutMillis = (int) Math.min(Integer.MAX_VALUE, options.patience().toMillis());
         NetClientOptions settings =
-                new NetClientOptions()
-                        .setTcpNoDelay(true)
-                        .setConnectTimeout(Math.max(1, timeoutMillis));
-        options.tls()
-                .ifPresent(
-                        tls -> {
-                            settings.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
-                            tls.authorities()
-                                    .ifPresent(
-                                            file ->
-                                                    settings.setTrustOptions(
-                                                            new PemTrustOptions()
-                                                                    .addCertPath(file.toString())));
-                        });
+                new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(Math.max(1, timeoutMillis));
+        options.tls().ifPresent(tls -> {
+            settings.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
+            tls.authorities()
+                    .ifPresent(file -> settings.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+        });
         this.net = vertx.createNetClient(settings);
     }
 
@@ -130,20 +122,16 @@ final class Dialer implements Link.Owner {
         return open(nodes.next())
                 .onSuccess(this::use)
                 .<Void>mapEmpty()
-                .recover(
-                        why -> othersLeft > 0 ? connect(othersLeft - 1) : Future.failedFuture(why));
+                .recover(why -> othersLeft > 0 ? connect(othersLeft - 1) : Future.failedFuture(why));
     }
 
     private Future<Link> open(SocketAddress node) {
-        return open(node, this)
-                .map(link -> options.nodes().size() == 1 ? link : link.watched(vertx));
+        return open(node, this).map(link -> options.nodes().size() == 1 ? link : link.watched(vertx));
     }
 
     /** Opens a further link, which {@link #close} closes too. */
     Future<Link> open(SocketAddress node, Link.Owner owner) {
-        return isClosed
-                ? Future.failedFuture("the client is closed")
-                : Link.open(vertx, net, node, options, owner);
+        return isClosed ? Future.failedFuture("the client is closed") : Link.open(vertx, net, node, options, owner);
     }
 
     private void dial() {
@@ -154,8 +142,6 @@ final class Dialer implements Link.Owner {
 
     private void dialLater() {
         failures++;
-        vertx.setTimer(
-                Backoff.OF_CLIENTS.millis(failures, ThreadLocalRandom.current()::nextLong),
-                timer -> dial());
+        vertx.setTimer(Backoff.OF_CLIENTS.millis(failures, ThreadLocalRandom.current()::nextLong), timer -> dial());
     }
 }

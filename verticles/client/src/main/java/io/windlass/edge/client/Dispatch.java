@@ -38,9 +38,7 @@ final class Dispatch {
 
     /** Requeues {@code task} after the backoff for {@code failed} attempts. */
     void later(Task task, int failed) {
-        vertx.setTimer(
-                Backoff.OF_CLIENTS.millis(failed, ThreadLocalRandom.current()::nextLong),
-                timer -> again(task));
+        vertx.setTimer(Backoff.OF_CLIENTS.millis(failed, ThreadLocalRandom.current()::nextLong), timer -> again(task));
     }
 
     /** Marks {@code task} as answered; false if it has already ended. */

@@ -14,32 +14,18 @@ public final class Leg {
 
     /** Moves money. */
     public static Leg transfer(String from, String to, BigDecimal amount, String currency) {
-        return new Leg(
-                JsonObject.of(
-                        "from_account",
-                        from,
-                        "to_account",
-                        to,
-                        "amount",
-                        amount.toPlainString(),
-                        "currency",
-                        currency));
+        return new Leg(JsonObject.of(
+                "from_account", from, "to_account", to, "amount", amount.toPlainString(), "currency", currency));
     }
 
     /** Places a hold; a {@code lifetime} of zero never ends. */
     public static Leg hold(
-            String holdId,
-            String from,
-            String to,
-            BigDecimal amount,
-            String currency,
-            Duration lifetime) {
-        return new Leg(
-                transfer(from, to, amount, currency)
-                        .fields
-                        .put("op", "hold")
-                        .put("hold_id", holdId)
-                        .put("expires_in", seconds(lifetime)));
+            String holdId, String from, String to, BigDecimal amount, String currency, Duration lifetime) {
+        return new Leg(transfer(from, to, amount, currency)
+                .fields
+                .put("op", "hold")
+                .put("hold_id", holdId)
+                .put("expires_in", seconds(lifetime)));
     }
 
     /** Pays all that is left of a hold. */
@@ -49,11 +35,10 @@ public final class Leg {
 
     /** Pays an amount from a hold; {@code isFinal} releases the rest. */
     public static Leg capture(String holdId, String from, BigDecimal amount, boolean isFinal) {
-        return new Leg(
-                capture(holdId, from)
-                        .fields
-                        .put("amount", amount.toPlainString())
-                        .put("final", isFinal));
+        return new Leg(capture(holdId, from)
+                .fields
+                .put("amount", amount.toPlainString())
+                .put("final", isFinal));
     }
 
     /** Releases what is left of a hold. */

@@ -68,13 +68,9 @@ final class Link implements ClientSide.Receiver {
     /**
      * Connects and performs the handshake; fails with {@link ClientException.Kind#NOT_CONNECTED}.
      */
-    static Future<Link> open(
-            Vertx vertx, NetClient client, SocketAddress node, ClientOptions options, Owner owner) {
+    static Future<Link> open(Vertx vertx, NetClient client, SocketAddress node, ClientOptions options, Owner owner) {
         return client.connect(node)
-                .compose(
-                        socket ->
-                                new Link((NetSocketInternal) socket, node, owner)
-                                        .greet(vertx, options))
+                .compose(socket -> new Link((NetSocketInternal) socket, node, owner).greet(vertx, options))
                 .recover(why -> Future.failedFuture(notConnected(node, why)));
     }
 
@@ -205,17 +201,15 @@ final class Link implements ClientSide.Receiver {
      * time.
      */
     Link watched(Vertx vertx) {
-        vertx.setTimer(
-                PERIOD_MILLIS,
-                timer -> {
-                    silentPeriods = replies.isEmpty() ? 0 : silentPeriods + 1;
-                    if (silentPeriods > SILENT_PERIODS_MAX) {
-                        closeReason = "the node fell silent";
-                        socket.close();
-                    } else if (!isClosed) {
-                        watched(vertx);
-                    }
-                });
+        vertx.setTimer(PERIOD_MILLIS, timer -> {
+            silentPeriods = replies.isEmpty() ? 0 : silentPeriods + 1;
+            if (silentPeriods > SILENT_PERIODS_MAX) {
+                closeReason = "the node fell silent";
+                socket.close();
+            } else if (!isClosed) {
+                watched(vertx);
+            }
+        });
         return this;
     }
 
@@ -261,7 +255,6 @@ final class Link implements ClientSide.Receiver {
     }
 
     private static ClientException notConnected(SocketAddress node, Throwable why) {
-        return new ClientException(
-                ClientException.Kind.NOT_CONNECTED, node + ": " + why.getMessage());
+        return new ClientException(ClientException.Kind.NOT_CONNECTED, node + ": " + why.getMessage());
     }
 }

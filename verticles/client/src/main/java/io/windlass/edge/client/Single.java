@@ -63,9 +63,7 @@ final class Single extends Pending {
     @Override
     void end(String why) {
         ClientException.Kind kind =
-                isInFlight || mayBeDone
-                        ? ClientException.Kind.OUTCOME_UNKNOWN
-                        : ClientException.Kind.NOT_EXECUTED;
+                isInFlight || mayBeDone ? ClientException.Kind.OUTCOME_UNKNOWN : ClientException.Kind.NOT_EXECUTED;
         promise.tryFail(new ClientException(kind, "transfer " + id + ": " + why));
     }
 }

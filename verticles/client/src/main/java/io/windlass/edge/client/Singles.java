@@ -160,9 +160,7 @@ final class Singles {
         int code = replies.code(place);
         TransferResult result = replies.result(place);
         // "Not executed" says nothing about an earlier attempt whose outcome is open.
-        if (result.isPending()
-                || Codes.isForAnotherTime(code)
-                || (single.mayBeDone() && code == Codes.STORAGE_FULL)) {
+        if (result.isPending() || Codes.isForAnotherTime(code) || (single.mayBeDone() && code == Codes.STORAGE_FULL)) {
             single.missed(result.isPending() || code == Codes.OUTCOME_UNKNOWN);
             again.add(single);
         } else if (waiting.remove(single)) {

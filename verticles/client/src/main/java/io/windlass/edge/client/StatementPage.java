@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param closing the balance at its end
  * @param nextCursor leads to the next page; empty on the last one
  */
-public record StatementPage(
-        BigDecimal opening, List<Row> rows, BigDecimal closing, Optional<String> nextCursor) {
+public record StatementPage(BigDecimal opening, List<Row> rows, BigDecimal closing, Optional<String> nextCursor) {
     /**
      * A movement of the account, or its opening, which has no id and no counterparty.
      *
@@ -33,7 +32,9 @@ public record StatementPage(
     static StatementPage of(JsonObject page) {
         return new StatementPage(
                 new BigDecimal(page.getJsonObject("opening").getString("balance")),
-                page.getJsonArray("rows").stream().map(row -> row((JsonObject) row)).toList(),
+                page.getJsonArray("rows").stream()
+                        .map(row -> row((JsonObject) row))
+                        .toList(),
                 new BigDecimal(page.getJsonObject("closing").getString("balance")),
                 Optional.ofNullable(page.getString("next_cursor")));
     }

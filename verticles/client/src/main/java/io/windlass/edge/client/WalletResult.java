@@ -24,8 +24,6 @@ public record WalletResult(String reason, JsonObject body) {
 
     /** The index of the leg that a group was refused for. */
     public OptionalInt failedLeg() {
-        return body.containsKey("leg")
-                ? OptionalInt.of(body.getInteger("leg"))
-                : OptionalInt.empty();
+        return body.containsKey("leg") ? OptionalInt.of(body.getInteger("leg")) : OptionalInt.empty();
     }
 }

@@ -89,23 +89,16 @@ public final class Windlass implements AutoCloseable {
         }
     }
 
-    private static Future<Client> attempt(
-            Vertx vertx, ClientOptions options, long endNanos, int attempt) {
-        return Client.connect(vertx, options)
-                .recover(
-                        why -> {
-                            long pause =
-                                    Backoff.OF_CLIENTS.millis(
-                                            attempt, ThreadLocalRandom.current()::nextLong);
-                            if (System.nanoTime() + pause * 1_000_000 > endNanos) {
-                                return Future.failedFuture(why);
-                            }
-                            Promise<Void> paused = Promise.promise();
-                            vertx.setTimer(pause, timer -> paused.complete());
-                            return paused.future()
-                                    .compose(
-                                            next -> attempt(vertx, options, endNanos, attempt + 1));
-                        });
+    private static Future<Client> attempt(Vertx vertx, ClientOptions options, long endNanos, int attempt) {
+        return Client.connect(vertx, options).recover(why -> {
+            long pause = Backoff.OF_CLIENTS.millis(attempt, ThreadLocalRandom.current()::nextLong);
+            if (System.nanoTime() + pause * 1_000_000 > endNanos) {
+                return Future.failedFuture(why);
+            }
+            Promise<Void> paused = Promise.promise();
+            vertx.setTimer(pause, timer -> paused.complete());
+            return paused.future().compose(next -> attempt(vertx, options, endNanos, attempt + 1));
+        });
     }
 
     /** Opens a customer account. Succeeds if an identical account already exists. */
@@ -129,8 +122,7 @@ public final class Windlass implements AutoCloseable {
 
     /** Reads the balance of an account, with every transfer that was answered before. */
     public Balance balance(String account) {
-        JsonObject balance =
-                ask(READ_BALANCE, JsonObject.of("account_id", account, "consistency", "strong"));
+        JsonObject balance = ask(READ_BALANCE, JsonObject.of("account_id", account, "consistency", "strong"));
         return new Balance(
                 balance.getString("currency"),
                 new BigDecimal(balance.getString("posted")),
@@ -145,24 +137,15 @@ public final class Windlass implements AutoCloseable {
      * @return whether it succeeded, or why not
      */
     public TransferResult pay(UUID id, String from, String to, long amount) {
-        return on(
-                one ->
-                        one.accounts(List.of(from, to))
-                                .compose(
-                                        both ->
-                                                one.transfer(
-                                                        id, both.get(0), both.get(1), amount)));
+        return on(one ->
+                one.accounts(List.of(from, to)).compose(both -> one.transfer(id, both.get(0), both.get(1), amount)));
     }
 
     /** Reserves money for {@code to}; a {@code lifetime} of zero never ends. */
     public WalletResult hold(
-            String holdId,
-            String from,
-            String to,
-            BigDecimal amount,
-            String currency,
-            Duration lifetime) {
-        JsonObject request = Leg.hold(holdId, from, to, amount, currency, lifetime).request(holdId);
+            String holdId, String from, String to, BigDecimal amount, String currency, Duration lifetime) {
+        JsonObject request =
+                Leg.hold(holdId, from, to, amount, currency, lifetime).request(holdId);
         request.remove("hold_id");
         return decide(PLACE_HOLD, request);
     }
@@ -173,8 +156,7 @@ public final class Windlass implements AutoCloseable {
     }
 
     /** Pays an amount from a hold of {@code from}; {@code isFinal} releases the rest. */
-    public WalletResult capture(
-            String id, String holdId, String from, BigDecimal amount, boolean isFinal) {
+    public WalletResult capture(String id, String holdId, String from, BigDecimal amount, boolean isFinal) {
         return decide(CAPTURE, Leg.capture(holdId, from, amount, isFinal).request(id));
     }
 
@@ -208,11 +190,8 @@ public final class Windlass implements AutoCloseable {
     }
 
     /** Gives back an amount of the leg of a group with the index {@code leg}. */
-    public WalletResult reverse(
-            String id, String original, String from, int leg, BigDecimal amount) {
-        return decide(
-                REVERSE,
-                reversal(id, original, from).put("leg", leg).put("amount", amount.toPlainString()));
+    public WalletResult reverse(String id, String original, String from, int leg, BigDecimal amount) {
+        return decide(REVERSE, reversal(id, original, from).put("leg", leg).put("amount", amount.toPlainString()));
     }
 
     private static JsonObject reversal(String id, String original, String from) {
@@ -221,17 +200,13 @@ public final class Windlass implements AutoCloseable {
 
     /** Reads the first page of an account's statement. */
     public StatementPage statement(String account) {
-        return StatementPage.of(
-                ask(READ_STATEMENT, JsonObject.of("account_id", account, "consistency", "strong")));
+        return StatementPage.of(ask(READ_STATEMENT, JsonObject.of("account_id", account, "consistency", "strong")));
     }
 
     /** Reads the page that a {@link StatementPage#nextCursor} leads to. */
     public StatementPage statement(String account, String cursor) {
         return StatementPage.of(
-                ask(
-                        READ_STATEMENT,
-                        JsonObject.of(
-                                "account_id", account, "cursor", cursor, "consistency", "strong")));
+                ask(READ_STATEMENT, JsonObject.of("account_id", account, "cursor", cursor, "consistency", "strong")));
     }
 
     /** A refusal by a rule of the wallet has the status 409 or 422, and is a result. */
@@ -269,7 +244,9 @@ public final class Windlass implements AutoCloseable {
     /** Reads the top {@code count} users of a leaderboard, at most 1,000. */
     public List<Ranked> top(String leaderboard, int count) {
         JsonObject top = ask(READ_TOP, new JsonObject().put("id", leaderboard).put("limit", count));
-        return top.getJsonArray("entries").stream().map(one -> ranked((JsonObject) one)).toList();
+        return top.getJsonArray("entries").stream()
+                .map(one -> ranked((JsonObject) one))
+                .toList();
     }
 
     /** Reads the rank of a user. */
@@ -313,14 +290,13 @@ public final class Windlass implements AutoCloseable {
             throw new IllegalStateException("an event loop cannot wait: use Client there");
         }
         Promise<T> promise = Promise.promise();
-        loop.runOnContext(
-                turn -> {
-                    try {
-                        action.get().onComplete(promise);
-                    } catch (RuntimeException failure) {
-                        promise.fail(failure);
-                    }
-                });
+        loop.runOnContext(turn -> {
+            try {
+                action.get().onComplete(promise);
+            } catch (RuntimeException failure) {
+                promise.fail(failure);
+            }
+        });
         try {
             return promise.future().toCompletionStage().toCompletableFuture().join();
         } catch (CompletionException failure) {

@@ -52,20 +52,9 @@ public final class ScriptedNode implements AutoCloseable {
         /** Answers that none of them has an outcome yet. */
         public void answerPending() {
             talk.send(
-                    new TransfersReply(
-                            IntStream.range(0, ids.size())
-                                    .mapToObj(
-                                            i ->
-                                                    new TransferResult(
-                                                            i,
-                                                            0,
-                                                            TransferResult.PENDING,
-                                                            i + 1,
-                                                            1,
-                                                            0,
-                                                            0,
-                                                            1))
-                                    .toList()),
+                    new TransfersReply(IntStream.range(0, ids.size())
+                            .mapToObj(i -> new TransferResult(i, 0, TransferResult.PENDING, i + 1, 1, 0, 0, 1))
+                            .toList()),
                     correlation);
         }
 
@@ -111,11 +100,7 @@ public final class ScriptedNode implements AutoCloseable {
         /** Says that one node leads the lowest quarter of the slots, and another the rest. */
         public void moved(long epoch, int lowPort, int highPort) {
             Moved.Place low = new Moved.Place(0, 1_023, lowPort, "127.0.0.1");
-            send(
-                    new Moved(
-                            epoch,
-                            List.of(low, new Moved.Place(1_024, 4_095, highPort, "127.0.0.1"))),
-                    0);
+            send(new Moved(epoch, List.of(low, new Moved.Place(1_024, 4_095, highPort, "127.0.0.1"))), 0);
         }
 
         /** Ends the connection without a word. */
@@ -150,7 +135,8 @@ public final class ScriptedNode implements AutoCloseable {
                 case CALL -> echo(Call.read(payload).orElseThrow(), header.correlation());
                 case RESOLVE -> resolve(Resolve.read(payload).orElseThrow(), header.correlation());
                 case TRANSFERS -> script.accept(transfers(header, payload));
-                case ERROR -> lastWords.add(Breach.read(payload).orElseThrow().error().name());
+                case ERROR ->
+                    lastWords.add(Breach.read(payload).orElseThrow().error().name());
                 default -> throw new AssertionError("a client sent " + header.type());
             }
         }
@@ -175,38 +161,24 @@ public final class ScriptedNode implements AutoCloseable {
                 return;
             }
             ByteBuf body = Unpooled.copiedBuffer(call.body());
-            send(
-                    new CallReply(200, CallReply.REPLAYED, 3, "1:" + call.endpoint(), body),
-                    correlation);
+            send(new CallReply(200, CallReply.REPLAYED, 3, "1:" + call.endpoint(), body), correlation);
         }
 
         private void resolve(Resolve question, long correlation) {
             questions.add(question.names());
-            List<ResolveReply.Handle> handles =
-                    question.names().stream()
-                            .map(
-                                    name ->
-                                            name.equals(MISSING)
-                                                    ? new ResolveReply.Handle(0, ACCOUNT_NOT_FOUND)
-                                                    : new ResolveReply.Handle(
-                                                            name.hashCode(),
-                                                            SCALE << 16 | CURRENCY))
-                            .toList();
+            List<ResolveReply.Handle> handles = question.names().stream()
+                    .map(name -> name.equals(MISSING)
+                            ? new ResolveReply.Handle(0, ACCOUNT_NOT_FOUND)
+                            : new ResolveReply.Handle(name.hashCode(), SCALE << 16 | CURRENCY))
+                    .toList();
             send(new ResolveReply(handles), correlation);
         }
 
         private Transfers transfers(FrameHeader header, ByteBuf payload) {
-            List<UUID> ids =
-                    io.windlass.edge.binary.Transfers.read(payload)
-                            .orElseThrow()
-                            .commands()
-                            .stream()
-                            .map(
-                                    command ->
-                                            new UUID(
-                                                    command.id().getMostSignificantBits(),
-                                                    command.id().getLeastSignificantBits()))
-                            .toList();
+            List<UUID> ids = io.windlass.edge.binary.Transfers.read(payload).orElseThrow().commands().stream()
+                    .map(command -> new UUID(
+                            command.id().getMostSignificantBits(), command.id().getLeastSignificantBits()))
+                    .toList();
             return new Transfers(this, header.correlation(), ids);
         }
 

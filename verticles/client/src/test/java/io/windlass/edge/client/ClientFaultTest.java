@@ -40,15 +40,14 @@ class ClientFaultTest {
 
     @Test
     void aLostConnectionIsReplacedAndTheSameIdsAreSentAgain() {
-        node.onTransfers(
-                frame -> {
-                    frames.add(frame);
-                    if (frames.size() == 1) {
-                        frame.talk().cut();
-                    } else {
-                        frame.answer(0);
-                    }
-                });
+        node.onTransfers(frame -> {
+            frames.add(frame);
+            if (frames.size() == 1) {
+                frame.talk().cut();
+            } else {
+                frame.answer(0);
+            }
+        });
         fixture.on(client -> Future.all(fixture.transfers(client, 20))).await();
         assertEquals(2, node.talks().size());
         assertEquals(frames.get(0).ids(), frames.get(1).ids());
@@ -58,7 +57,8 @@ class ClientFaultTest {
     @ValueSource(ints = {16, 17, 18, 19, 21, 23})
     void whatTheNodeCannotDoNowIsSentAgainWithItsId(int code) {
         answerFirstWith(code);
-        Future<TransferResult> transfer = fixture.on(c -> fixture.transfers(c, 1).get(0));
+        Future<TransferResult> transfer =
+                fixture.on(c -> fixture.transfers(c, 1).get(0));
         assertEquals(0, transfer.await().code());
         assertEquals(3, frames.size());
         assertEquals(frames.get(0).ids(), frames.get(2).ids());
@@ -68,7 +68,8 @@ class ClientFaultTest {
     @ValueSource(ints = {20, 22, 1_032, 1_100})
     void anotherCodeIsAResult(int code) {
         answerFirstWith(code);
-        Future<TransferResult> transfer = fixture.on(c -> fixture.transfers(c, 1).get(0));
+        Future<TransferResult> transfer =
+                fixture.on(c -> fixture.transfers(c, 1).get(0));
         assertEquals(code, transfer.await().code());
         assertEquals(1, frames.size());
     }
@@ -76,16 +77,15 @@ class ClientFaultTest {
     @Test
     void onlyWhatWasNotDoneIsSentAgain() {
         List<List<UUID>> later = new ArrayList<>();
-        node.onTransfers(
-                frame -> {
-                    if (frames.isEmpty()) {
-                        frames.add(frame);
-                        frame.answer(index -> index % 3 == 0 ? OVERLOADED : 0);
-                    } else {
-                        later.add(frame.ids());
-                        frame.answer(0);
-                    }
-                });
+        node.onTransfers(frame -> {
+            if (frames.isEmpty()) {
+                frames.add(frame);
+                frame.answer(index -> index % 3 == 0 ? OVERLOADED : 0);
+            } else {
+                later.add(frame.ids());
+                frame.answer(0);
+            }
+        });
         fixture.on(client -> Future.all(fixture.transfers(client, 9))).await();
         List<UUID> first = frames.get(0).ids();
         assertEquals(List.of(List.of(first.get(6), first.get(3), first.get(0))), later);
@@ -99,7 +99,11 @@ class ClientFaultTest {
         assertEquals(Kind.OUTCOME_UNKNOWN, fixture.failure(transfer));
         fixture.run(() -> frames.get(0).answer(0));
         node.onTransfers(frame -> frame.answer(0));
-        assertEquals(0, fixture.onLoop(() -> fixture.transfers(client, 1).get(0)).await().code());
+        assertEquals(
+                0,
+                fixture.onLoop(() -> fixture.transfers(client, 1).get(0))
+                        .await()
+                        .code());
     }
 
     /** The outcome is rightly unknown if the time ends during an attempt, so it has three tries. */
@@ -110,7 +114,8 @@ class ClientFaultTest {
         Kind outcome = Kind.OUTCOME_UNKNOWN;
         for (int tries = 0; tries < 3 && outcome == Kind.OUTCOME_UNKNOWN; tries++) {
             fixture.run(frames::clear);
-            outcome = fixture.failure(fixture.onLoop(() -> fixture.transfers(client, 1).get(0)));
+            outcome = fixture.failure(
+                    fixture.onLoop(() -> fixture.transfers(client, 1).get(0)));
         }
         assertEquals(Kind.NOT_EXECUTED, outcome);
         assertTrue(frames.size() > 2, "it was sent " + frames.size() + " times");
@@ -119,15 +124,14 @@ class ClientFaultTest {
 
     @Test
     void whatMayBeDoneIsUnknownThoughItWasRefusedLater() {
-        node.onTransfers(
-                frame -> {
-                    frames.add(frame);
-                    if (frames.size() == 1) {
-                        frame.talk().cut();
-                    } else {
-                        frame.answer(OVERLOADED);
-                    }
-                });
+        node.onTransfers(frame -> {
+            frames.add(frame);
+            if (frames.size() == 1) {
+                frame.talk().cut();
+            } else {
+                frame.answer(OVERLOADED);
+            }
+        });
         Client client = fixture.connect(impatient());
         Future<?> transfer = fixture.onLoop(() -> fixture.transfers(client, 1).get(0));
         assertEquals(Kind.OUTCOME_UNKNOWN, fixture.failure(transfer));
@@ -173,8 +177,7 @@ class ClientFaultTest {
     @Test
     void aNodeThatDoesNotTakeTheClientSaysWhy() {
         fixture.run(node::turnHostile);
-        Future<?> connecting =
-                fixture.onLoop(() -> Client.connect(fixture.vertx, fixture.options()));
+        Future<?> connecting = fixture.onLoop(() -> Client.connect(fixture.vertx, fixture.options()));
         assertEquals(Kind.NOT_CONNECTED, fixture.failure(connecting));
         assertTrue(connecting.cause().getMessage().contains("not today"));
     }
@@ -191,20 +194,19 @@ class ClientFaultTest {
     void whateverHappensEveryTransferHasOneOutcome(long seed) {
         Random random = new Random(seed);
         Map<UUID, Integer> executed = new HashMap<>();
-        node.onTransfers(
-                frame -> {
-                    frame.ids().forEach(id -> executed.merge(id, 1, Integer::sum));
-                    switch (random.nextInt(5)) {
-                        case 0 -> frame.talk().cut();
-                        case 1 -> {
-                            frame.talk().goAway();
-                            frame.answer(0);
-                        }
-                        case 2 -> frame.answer(i -> random.nextBoolean() ? OVERLOADED : 0);
-                        default -> frame.answer(0);
-                    }
-                    frame.talk().credit(frame.ids().size());
-                });
+        node.onTransfers(frame -> {
+            frame.ids().forEach(id -> executed.merge(id, 1, Integer::sum));
+            switch (random.nextInt(5)) {
+                case 0 -> frame.talk().cut();
+                case 1 -> {
+                    frame.talk().goAway();
+                    frame.answer(0);
+                }
+                case 2 -> frame.answer(i -> random.nextBoolean() ? OVERLOADED : 0);
+                default -> frame.answer(0);
+            }
+            frame.talk().credit(frame.ids().size());
+        });
         List<Future<TransferResult>> all = new ArrayList<>();
         for (int turn = 0; turn < 40; turn++) {
             int count = 1 + random.nextInt(300);
@@ -220,19 +222,17 @@ class ClientFaultTest {
     }
 
     private void answerAllWith(int code) {
-        node.onTransfers(
-                frame -> {
-                    frames.add(frame);
-                    frame.answer(code);
-                });
+        node.onTransfers(frame -> {
+            frames.add(frame);
+            frame.answer(code);
+        });
     }
 
     /** The first two times, then done. */
     private void answerFirstWith(int code) {
-        node.onTransfers(
-                frame -> {
-                    frames.add(frame);
-                    frame.answer(frames.size() < 3 ? code : 0);
-                });
+        node.onTransfers(frame -> {
+            frames.add(frame);
+            frame.answer(frames.size() < 3 ? code : 0);
+        });
     }
 }

@@ -67,11 +67,10 @@ final class ClientFixture implements AutoCloseable {
     /** The sizes of the frames that come from now on; all are answered. */
     List<Integer> recordSizes() {
         List<Integer> sizes = new ArrayList<>();
-        node.onTransfers(
-                frame -> {
-                    sizes.add(frame.ids().size());
-                    frame.answer(0);
-                });
+        node.onTransfers(frame -> {
+            sizes.add(frame.ids().size());
+            frame.answer(0);
+        });
         return sizes;
     }
 
@@ -94,7 +93,8 @@ final class ClientFixture implements AutoCloseable {
 
     /** Waits until the condition holds; evaluates it on the loop. */
     void await(BooleanSupplier condition) {
-        Await.until(() -> onLoop(() -> Future.succeededFuture(condition.getAsBoolean())).await());
+        Await.until(() ->
+                onLoop(() -> Future.succeededFuture(condition.getAsBoolean())).await());
     }
 
     /** The kind of failure that a future ends with. */

@@ -41,11 +41,10 @@ class ClientInClusterTest {
         fixture.await(() -> held.size() == 1);
         // when
         fixture.run(() -> node.talks().get(0).moved(1, other.port()));
-        fixture.await(
-                () -> {
-                    all.addAll(fixture.transfers(fixture.client, 1));
-                    return !there.isEmpty();
-                });
+        fixture.await(() -> {
+            all.addAll(fixture.transfers(fixture.client, 1));
+            return !there.isEmpty();
+        });
         // then the old connection stays until everything on it is answered
         fixture.run(() -> assertFalse(node.talks().get(0).isClosed()));
         other.onTransfers(frame -> frame.answer(0));
@@ -61,11 +60,10 @@ class ClientInClusterTest {
         List<Future<TransferResult>> all = new ArrayList<>();
         other.onTransfers(script.andThen(there::add));
         fixture.run(() -> node.talks().get(0).moved(1, other.port(), node.port()));
-        fixture.await(
-                () -> {
-                    all.addAll(fixture.transfers(fixture.client, 1));
-                    return !there.isEmpty();
-                });
+        fixture.await(() -> {
+            all.addAll(fixture.transfers(fixture.client, 1));
+            return !there.isEmpty();
+        });
         return all;
     }
 
@@ -109,12 +107,15 @@ class ClientInClusterTest {
     @Test
     void anotherNodeServesWhenOneIsGone() {
         Client client = fixture.connect(fixture.options().withNode("127.0.0.1", other.port()));
-        node.onTransfers(
-                frame -> {
-                    node.turnHostile();
-                    frame.talk().cut();
-                });
-        assertEquals(0, fixture.onLoop(() -> fixture.transfers(client, 1).get(0)).await().code());
+        node.onTransfers(frame -> {
+            node.turnHostile();
+            frame.talk().cut();
+        });
+        assertEquals(
+                0,
+                fixture.onLoop(() -> fixture.transfers(client, 1).get(0))
+                        .await()
+                        .code());
         fixture.run(() -> assertEquals(1, other.talks().size()));
     }
 
@@ -124,7 +125,11 @@ class ClientInClusterTest {
         Client client = fixture.connect(fixture.options().withNode("127.0.0.1", other.port()));
         node.onTransfers(frame -> {});
         // when, then
-        assertEquals(0, fixture.onLoop(() -> fixture.transfers(client, 1).get(0)).await().code());
+        assertEquals(
+                0,
+                fixture.onLoop(() -> fixture.transfers(client, 1).get(0))
+                        .await()
+                        .code());
         fixture.run(() -> assertEquals(1, other.talks().size()));
     }
 }

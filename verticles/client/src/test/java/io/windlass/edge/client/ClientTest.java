@@ -44,15 +44,14 @@ class ClientTest {
         List<Integer> sizes = new ArrayList<>();
         List<ScriptedNode.Transfers> held = new ArrayList<>();
         Promise<Void> second = Promise.promise();
-        fixture.node.onTransfers(
-                frame -> {
-                    sizes.add(frame.ids().size());
-                    held.add(frame);
-                    if (held.size() == 2) {
-                        second.complete();
-                        frame.answer(0);
-                    }
-                });
+        fixture.node.onTransfers(frame -> {
+            sizes.add(frame.ids().size());
+            held.add(frame);
+            if (held.size() == 2) {
+                second.complete();
+                frame.answer(0);
+            }
+        });
         Future<?> first = fixture.on(client -> fixture.transfers(client, 1).get(0));
         fixture.await(() -> held.size() == 1);
         Future<?> more = fixture.on(client -> Future.all(fixture.transfers(client, 5)));
@@ -66,11 +65,10 @@ class ClientTest {
     @Test
     void aClientKeepsWithinItsCredit() {
         List<ScriptedNode.Transfers> held = new ArrayList<>();
-        fixture.node.onTransfers(
-                frame -> {
-                    held.add(frame);
-                    frame.answer(0);
-                });
+        fixture.node.onTransfers(frame -> {
+            held.add(frame);
+            frame.answer(0);
+        });
         Future<?> all = fixture.on(client -> Future.all(fixture.transfers(client, 250)));
         fixture.await(() -> held.size() == 1);
         fixture.run(() -> assertEquals(100, held.get(0).ids().size()));
@@ -84,11 +82,10 @@ class ClientTest {
 
     @Test
     void muchThatWaitsIsSharedOutBetweenTwoFrames() {
-        fixture.node.onTransfers(
-                frame -> {
-                    frame.talk().credit(1_000);
-                    frame.answer(0);
-                });
+        fixture.node.onTransfers(frame -> {
+            frame.talk().credit(1_000);
+            frame.answer(0);
+        });
         fixture.on(client -> fixture.transfers(client, 1).get(0)).await();
         List<Integer> sizes = fixture.recordSizes();
         fixture.on(client -> Future.all(fixture.transfers(client, 150))).await();
@@ -100,11 +97,10 @@ class ClientTest {
         fixture.node.onTransfers(frame -> frame.answer(1_032));
         Promise<List<Integer>> first = Promise.promise();
         Promise<List<Integer>> second = Promise.promise();
-        fixture.run(
-                () -> {
-                    fixture.client.send(fixture.frame(80), new Codes(first));
-                    fixture.client.send(fixture.frame(80), new Codes(second));
-                });
+        fixture.run(() -> {
+            fixture.client.send(fixture.frame(80), new Codes(first));
+            fixture.client.send(fixture.frame(80), new Codes(second));
+        });
         assertEquals(80, first.future().await().size());
         assertFalse(second.future().isComplete());
         fixture.run(() -> fixture.node.talks().get(0).credit(60));
@@ -119,26 +115,30 @@ class ClientTest {
         Client client = fixture.connect(small);
         Promise<Void> drained = Promise.promise();
         List<Future<TransferResult>> all = new ArrayList<>();
-        fixture.run(
-                () -> {
-                    client.drainHandler(drained::tryComplete);
-                    assertFalse(client.isFull());
-                    all.addAll(fixture.transfers(client, 11));
-                    assertTrue(client.isFull());
-                });
+        fixture.run(() -> {
+            client.drainHandler(drained::tryComplete);
+            assertFalse(client.isFull());
+            all.addAll(fixture.transfers(client, 11));
+            assertTrue(client.isFull());
+        });
         assertEquals(Kind.FULL, fixture.failure(all.get(10)));
         assertFalse(drained.future().isComplete());
         fixture.await(() -> held.size() == 1);
         fixture.run(() -> held.get(0).answer(0));
         drained.future().await();
         fixture.node.onTransfers(frame -> frame.answer(0));
-        assertEquals(0, fixture.onLoop(() -> fixture.transfers(client, 1).get(0)).await().code());
+        assertEquals(
+                0,
+                fixture.onLoop(() -> fixture.transfers(client, 1).get(0))
+                        .await()
+                        .code());
     }
 
     @Test
     void aRefusalByTheRulesIsAResult() {
         fixture.node.onTransfers(frame -> frame.answer(1_032));
-        assertEquals(1_032, fixture.on(c -> fixture.transfers(c, 1).get(0)).await().code());
+        assertEquals(
+                1_032, fixture.on(c -> fixture.transfers(c, 1).get(0)).await().code());
     }
 
     @Test
@@ -175,9 +175,7 @@ class ClientTest {
 
     @Test
     void aClientIsMadeOnAnEventLoop() {
-        assertThrows(
-                IllegalStateException.class,
-                () -> Client.connect(fixture.vertx, fixture.options()));
+        assertThrows(IllegalStateException.class, () -> Client.connect(fixture.vertx, fixture.options()));
     }
 
     @Test

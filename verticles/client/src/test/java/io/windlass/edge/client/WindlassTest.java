@@ -25,10 +25,9 @@ class WindlassTest {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        ClientOptions options =
-                ClientOptions.at("127.0.0.1", port).withWaitBudget(Duration.ofMillis(100));
-        ClientException why =
-                assertThrows(ClientException.class, () -> Windlass.connect(options).close());
+        ClientOptions options = ClientOptions.at("127.0.0.1", port).withWaitBudget(Duration.ofMillis(100));
+        ClientException why = assertThrows(
+                ClientException.class, () -> Windlass.connect(options).close());
         assertEquals(Kind.NOT_CONNECTED, why.kind());
         assertTrue(why.getStackTrace().length > 0, "it does not tell where it was called");
     }
@@ -37,13 +36,9 @@ class WindlassTest {
     void aMissingAccountIsNamed() {
         try (ClientFixture fixture = new ClientFixture(10);
                 Windlass node = Windlass.connect(fixture.options())) {
-            ClientException why =
-                    assertThrows(
-                            ClientException.class,
-                            () -> node.pay(UUID.randomUUID(), ScriptedNode.MISSING, "bob", 1));
-            assertEquals(
-                    "no handle for " + ScriptedNode.MISSING + ": account-not-found",
-                    why.getMessage());
+            ClientException why = assertThrows(
+                    ClientException.class, () -> node.pay(UUID.randomUUID(), ScriptedNode.MISSING, "bob", 1));
+            assertEquals("no handle for " + ScriptedNode.MISSING + ": account-not-found", why.getMessage());
         }
     }
 
@@ -52,17 +47,14 @@ class WindlassTest {
         try (ClientFixture fixture = new ClientFixture(10);
                 Windlass node = Windlass.connect(fixture.options())) {
             List<UUID> asked = new ArrayList<>();
-            fixture.run(
-                    () ->
-                            fixture.node.onTransfers(
-                                    frame -> {
-                                        asked.addAll(frame.ids());
-                                        if (asked.size() < 3) {
-                                            frame.answerPending();
-                                        } else {
-                                            frame.answer(INSUFFICIENT_FUNDS);
-                                        }
-                                    }));
+            fixture.run(() -> fixture.node.onTransfers(frame -> {
+                asked.addAll(frame.ids());
+                if (asked.size() < 3) {
+                    frame.answerPending();
+                } else {
+                    frame.answer(INSUFFICIENT_FUNDS);
+                }
+            }));
             UUID id = UUID.randomUUID();
 
             assertEquals("insufficient-funds", node.pay(id, "alice", "bob", 1).reason());
@@ -73,12 +65,10 @@ class WindlassTest {
     @Test
     void aPaymentThatStaysPendingIsNoSuccess() {
         try (ClientFixture fixture = new ClientFixture(10);
-                Windlass node =
-                        Windlass.connect(fixture.options().withWaitBudget(Duration.ofSeconds(1)))) {
+                Windlass node = Windlass.connect(fixture.options().withWaitBudget(Duration.ofSeconds(1)))) {
             fixture.run(() -> fixture.node.onTransfers(ScriptedNode.Transfers::answerPending));
 
-            assertThrows(
-                    ClientException.class, () -> node.pay(UUID.randomUUID(), "alice", "bob", 1));
+            assertThrows(ClientException.class, () -> node.pay(UUID.randomUUID(), "alice", "bob", 1));
         }
     }
 }

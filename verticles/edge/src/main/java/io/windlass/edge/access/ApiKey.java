@@ -40,14 +40,8 @@ public record ApiKey(Principal principal, KeyHash hash) {
         }
         try {
             int tenant = Integer.parseUnsignedInt(parts.group(2));
-            Principal principal =
-                    new Principal(
-                            Principal.Kind.KEY,
-                            tenant,
-                            parts.group(1),
-                            List.copyOf(grants),
-                            Optional.empty(),
-                            Principal.NEVER);
+            Principal principal = new Principal(
+                    Principal.Kind.KEY, tenant, parts.group(1), List.copyOf(grants), Optional.empty(), Principal.NEVER);
             return Optional.of(of(new KeyRing.Key(principal, parts.group(4))));
         } catch (IllegalArgumentException notAKey) {
             return Optional.empty();
@@ -65,9 +59,7 @@ public record ApiKey(Principal principal, KeyHash hash) {
 
     /** Formats the key as {@link #read} parses it. */
     public String line() {
-        String words =
-                principal.grants().stream().map(Grant::text).collect(Collectors.joining("+"));
-        return String.join(
-                ":", id(), Integer.toUnsignedString(principal.tenant()), words, hash.text());
+        String words = principal.grants().stream().map(Grant::text).collect(Collectors.joining("+"));
+        return String.join(":", id(), Integer.toUnsignedString(principal.tenant()), words, hash.text());
     }
 }

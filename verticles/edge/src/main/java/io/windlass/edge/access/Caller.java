@@ -68,8 +68,7 @@ public final class Caller {
      */
     public boolean isValid() {
         Lease now = lease;
-        return (now.expiresAtMillis == Principal.NEVER
-                        || System.currentTimeMillis() < now.expiresAtMillis)
+        return (now.expiresAtMillis == Principal.NEVER || System.currentTimeMillis() < now.expiresAtMillis)
                 && now.isInForce.getAsBoolean();
     }
 

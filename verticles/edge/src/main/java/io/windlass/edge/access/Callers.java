@@ -23,8 +23,7 @@ public final class Callers {
     private static final KeyHash DUMMY_HASH = KeyHash.of("nobody");
 
     private static final Principal NOBODY =
-            new Principal(
-                    Principal.Kind.ANONYMOUS, 0, "", List.of(), Optional.empty(), Principal.NEVER);
+            new Principal(Principal.Kind.ANONYMOUS, 0, "", List.of(), Optional.empty(), Principal.NEVER);
     private static final Principal EVERYBODY = Principal.unrestricted(Principal.Kind.ANONYMOUS, 0);
 
     private final KeyTable keys;
@@ -111,15 +110,13 @@ public final class Callers {
     /** Says why {@link #find} has refused {@code credentials}. */
     public String refusal(Credentials credentials) {
         if (!credentials.hasToken()) {
-            return "missing or unknown API key, or it has expired: send the header Authorization:"
-                    + " Bearer KEY";
+            return "missing or unknown API key, or it has expired: send the header Authorization:" + " Bearer KEY";
         }
         String token = credentials.token().or(credentials::secret).orElse("");
         return provider.filter(any -> PageToken.keyId(token).isEmpty())
                 .flatMap(one -> one.refusal(token))
-                .orElse(
-                        "the token expired, its key has ended, or this cluster does not trust"
-                                + " its signature: get another one");
+                .orElse("the token expired, its key has ended, or this cluster does not trust"
+                        + " its signature: get another one");
     }
 
     /** Authenticates a key; empty if it is invalid and the node needs one. */
@@ -135,50 +132,30 @@ public final class Callers {
         Optional<KeyTable.Entry> entry = keys.find(secret.id());
         boolean matches =
                 secret.hash().equals(entry.isPresent() ? entry.get().key.hash() : DUMMY_HASH);
-        return entry.filter(any -> matches)
-                .flatMap(key -> caller(key, key.key.principal(), AllowedPaths.ANYWHERE, ""));
+        return entry.filter(any -> matches).flatMap(key -> caller(key, key.key.principal(), AllowedPaths.ANYWHERE, ""));
     }
 
-    private Optional<Caller> caller(
-            KeyTable.Entry key, Principal principal, AllowedPaths reach, String token) {
-        Caller.Lease lease =
-                new Caller.Lease(token, principal.expiresAtMillis(), () -> keys.has(key));
-        return Optional.of(new Caller(principal, key.quota, reach, log, lease))
-                .filter(Caller::isValid);
+    private Optional<Caller> caller(KeyTable.Entry key, Principal principal, AllowedPaths reach, String token) {
+        Caller.Lease lease = new Caller.Lease(token, principal.expiresAtMillis(), () -> keys.has(key));
+        return Optional.of(new Caller(principal, key.quota, reach, log, lease)).filter(Caller::isValid);
     }
 
     /** Authenticates a page token or a JWT; empty if it is forged or has ended. */
     public Optional<Caller> ofToken(String text) {
         Optional<String> keyId = PageToken.keyId(text);
         if (keyId.isEmpty()) {
-            return provider.flatMap(
-                            one ->
-                                    one.verify(text)
-                                            .map(
-                                                    user ->
-                                                            new Caller(
-                                                                    user,
-                                                                    ofProvider,
-                                                                    AllowedPaths.ANYWHERE,
-                                                                    log,
-                                                                    new Caller.Lease(
-                                                                            text,
-                                                                            user.expiresAtMillis(),
-                                                                            () -> true))))
+            return provider.flatMap(one -> one.verify(text)
+                            .map(user -> new Caller(
+                                    user,
+                                    ofProvider,
+                                    AllowedPaths.ANYWHERE,
+                                    log,
+                                    new Caller.Lease(text, user.expiresAtMillis(), () -> true))))
                     .filter(Caller::isValid);
         }
         return keyId.flatMap(keys::find)
-                .flatMap(
-                        key ->
-                                verify(text, key.key)
-                                        .flatMap(
-                                                token ->
-                                                        caller(
-                                                                key,
-                                                                token.principal(
-                                                                        key.key.principal()),
-                                                                token.reach(),
-                                                                text)));
+                .flatMap(key -> verify(text, key.key)
+                        .flatMap(token -> caller(key, token.principal(key.key.principal()), token.reach(), text)));
     }
 
     /**
@@ -187,11 +164,8 @@ public final class Callers {
     private Optional<PageToken> verify(String text, ApiKey key) {
         KeyRing ring = keys.ring();
         boolean hasSecret = !ring.secret().isEmpty();
-        long ageSeconds =
-                TimeUnit.MILLISECONDS.toSeconds(
-                        System.currentTimeMillis() - ring.secretSinceMillis());
-        Optional<PageToken> token =
-                hasSecret ? PageToken.read(text, signer(ring, key)) : Optional.empty();
+        long ageSeconds = TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis() - ring.secretSinceMillis());
+        Optional<PageToken> token = hasSecret ? PageToken.read(text, signer(ring, key)) : Optional.empty();
         return token.isEmpty() && isLegacy && (!hasSecret || ageSeconds < TOKEN_SECONDS_MAX)
                 ? PageToken.read(text, key.hash()::sign)
                 : token;
@@ -212,26 +186,22 @@ public final class Callers {
             onSigned.accept(token.text(signer(keys.ring(), key)));
             return;
         }
-        log.setTokenSecret(
-                answer -> {
-                    if (!keys.ring().secret().isEmpty()) {
-                        onSigned.accept(token.text(signer(keys.ring(), key)));
-                    } else if (isLegacy
-                            && FormatFeature.TOO_NEW.equals(answer)
-                            && token.user().isEmpty()) {
-                        // Older nodes verify only these, and would not limit one to its user.
-                        onSigned.accept(token.text(key.hash()::sign));
-                    } else {
-                        onRefusal.accept(
-                                answer instanceof Answer.Accepted ? SharedTable.STALE : answer);
-                    }
-                });
+        log.setTokenSecret(answer -> {
+            if (!keys.ring().secret().isEmpty()) {
+                onSigned.accept(token.text(signer(keys.ring(), key)));
+            } else if (isLegacy
+                    && FormatFeature.TOO_NEW.equals(answer)
+                    && token.user().isEmpty()) {
+                // Older nodes verify only these, and would not limit one to its user.
+                onSigned.accept(token.text(key.hash()::sign));
+            } else {
+                onRefusal.accept(answer instanceof Answer.Accepted ? SharedTable.STALE : answer);
+            }
+        });
     }
 
     /** Whether {@code operator}, who has the scope {@code operate}, may run the cluster. */
     public boolean mayRunCluster(Principal operator) {
-        return operator.isOwner()
-                || isLegacy
-                || (isReady() && !keys.hasOwner(System.currentTimeMillis()));
+        return operator.isOwner() || isLegacy || (isReady() && !keys.hasOwner(System.currentTimeMillis()));
     }
 }

@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param path the request path, still encoded
  * @param query the query string, possibly empty
  */
-public record Credentials(
-        Optional<String> authorization, Optional<String> token, String path, String query) {
+public record Credentials(Optional<String> authorization, Optional<String> token, String path, String query) {
     /** The query parameter that carries the token. */
     public static final String TOKEN = "access_token";
 

@@ -54,12 +54,8 @@ public final class IdentityProvider {
         loadedAtNanos.set(System.nanoTime());
         return source.get()
                 .compose(bytes -> vertx.executeBlocking(() -> take(bytes.toString()), false))
-                .onFailure(
-                        trouble ->
-                                LOG.warn(
-                                        "cannot load jwt.keys from {}: {}",
-                                        Urls.masked(settings.keys()),
-                                        trouble.getMessage()));
+                .onFailure(trouble -> LOG.warn(
+                        "cannot load jwt.keys from {}: {}", Urls.masked(settings.keys()), trouble.getMessage()));
     }
 
     private boolean take(String saved) throws IOException {
@@ -67,12 +63,7 @@ public final class IdentityProvider {
         if (keys.filter(known -> known.text.equals(text)).isPresent()) {
             return false;
         }
-        keys =
-                Optional.of(
-                        new Keys(
-                                text,
-                                JwtVerifier.of(vertx, settings, text),
-                                new ConcurrentHashMap<>()));
+        keys = Optional.of(new Keys(text, JwtVerifier.of(vertx, settings, text), new ConcurrentHashMap<>()));
         return true;
     }
 
@@ -83,9 +74,7 @@ public final class IdentityProvider {
         Optional<Principal> user = keys.flatMap(known -> verify(known, token));
         long loadedAt = loadedAtNanos.get();
         long now = System.nanoTime();
-        if (user.isEmpty()
-                && now - loadedAt > RETRY_NANOS
-                && loadedAtNanos.compareAndSet(loadedAt, now)) {
+        if (user.isEmpty() && now - loadedAt > RETRY_NANOS && loadedAtNanos.compareAndSet(loadedAt, now)) {
             load();
         }
         return user;
@@ -101,8 +90,7 @@ public final class IdentityProvider {
         if (known.verified.size() > VERIFIED_MAX) {
             known.verified.clear();
         }
-        return Optional.ofNullable(
-                known.verified.computeIfAbsent(
-                        KeyHash.of(token), any -> known.verifier.user(token).orElse(null)));
+        return Optional.ofNullable(known.verified.computeIfAbsent(
+                KeyHash.of(token), any -> known.verifier.user(token).orElse(null)));
     }
 }

@@ -30,12 +30,8 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
 
     /** Reads {@code keys}, a JWKS or a key in PEM. Blocks. */
     static JwtVerifier of(Vertx vertx, JwtSettings settings, String keys) throws IOException {
-        JWTAuthOptions options =
-                new JWTAuthOptions()
-                        .setJWTOptions(
-                                new JWTOptions()
-                                        .setIssuer(settings.issuer())
-                                        .setLeeway(LEEWAY_SECONDS));
+        JWTAuthOptions options = new JWTAuthOptions()
+                .setJWTOptions(new JWTOptions().setIssuer(settings.issuer()).setLeeway(LEEWAY_SECONDS));
         if (keys.startsWith("{")) {
             options.setJwks(signingKeys(new JsonObject(keys)));
         } else {
@@ -46,15 +42,11 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
 
     /** The keys of a JWKS (RFC 7517). Without any, the library would accept unsigned tokens. */
     private static List<JsonObject> signingKeys(JsonObject set) throws IOException {
-        List<JsonObject> found =
-                set.getJsonArray("keys", new JsonArray()).stream()
-                        .map(JsonObject.class::cast)
-                        .filter(key -> key.getString("use", "sig").equals("sig"))
-                        .filter(
-                                key ->
-                                        List.of("RSA", "EC", "OKP")
-                                                .contains(key.getString("kty", "")))
-                        .toList();
+        List<JsonObject> found = set.getJsonArray("keys", new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .filter(key -> key.getString("use", "sig").equals("sig"))
+                .filter(key -> List.of("RSA", "EC", "OKP").contains(key.getString("kty", "")))
+                .toList();
         if (found.isEmpty()) {
             throw new IOException("the JWKS has no public key for signatures");
         }
@@ -64,17 +56,10 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
     /** An RSA or P-256 key, alone or in a certificate. */
     private static PubSecKeyOptions pem(String text) throws IOException {
         return Stream.of("RS256", "ES256")
-                .map(
-                        algorithm ->
-                                new PubSecKeyOptions()
-                                        .setAlgorithm(algorithm)
-                                        .setBuffer(text.replace("\r", "")))
+                .map(algorithm -> new PubSecKeyOptions().setAlgorithm(algorithm).setBuffer(text.replace("\r", "")))
                 .filter(JwtVerifier::fits)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "it is neither a JWKS nor a public RSA or EC key in PEM"));
+                .orElseThrow(() -> new IOException("it is neither a JWKS nor a public RSA or EC key in PEM"));
     }
 
     /** The names of both kinds of key begin with the letter of their signatures. */
@@ -92,16 +77,13 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
         return claims(token)
                 .filter(claims -> wrongClaim(claims).isEmpty())
                 .filter(any -> isSigned(token))
-                .map(
-                        claims ->
-                                new Principal(
-                                        Principal.Kind.TOKEN,
-                                        settings.tenant(),
-                                        "",
-                                        GRANTS,
-                                        Optional.of(claims.getValue(settings.claim()).toString()),
-                                        TimeUnit.SECONDS.toMillis(
-                                                claims.getNumber("exp").longValue())));
+                .map(claims -> new Principal(
+                        Principal.Kind.TOKEN,
+                        settings.tenant(),
+                        "",
+                        GRANTS,
+                        Optional.of(claims.getValue(settings.claim()).toString()),
+                        TimeUnit.SECONDS.toMillis(claims.getNumber("exp").longValue())));
     }
 
     private boolean isSigned(String token) {
@@ -116,10 +98,7 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
     /** Says why {@link #user} has refused {@code token}; empty if it is no JWT. */
     Optional<String> refusal(String token) {
         return claims(token)
-                .map(
-                        claims ->
-                                wrongClaim(claims)
-                                        .orElse("no key of jwt.keys verifies the JWT's signature"));
+                .map(claims -> wrongClaim(claims).orElse("no key of jwt.keys verifies the JWT's signature"));
     }
 
     /** The claims of a signed JWT, not verified. */
@@ -143,16 +122,14 @@ record JwtVerifier(JwtSettings settings, JWTAuth auth) {
             return Optional.of("the JWT's iss is not jwt.issuer");
         }
         if (!settings.audience().equals(audience)
-                && !(audience instanceof JsonArray several
-                        && several.contains(settings.audience()))) {
+                && !(audience instanceof JsonArray several && several.contains(settings.audience()))) {
             return Optional.of("the JWT's aud does not have jwt.audience");
         }
         if (!(claims.getValue("exp") instanceof Number end) || end.longValue() <= now) {
             return Optional.of("the JWT's exp is missing or has passed");
         }
         for (String start : List.of("nbf", "iat")) {
-            if (claims.getValue(start) instanceof Number time
-                    && time.longValue() > now + LEEWAY_SECONDS) {
+            if (claims.getValue(start) instanceof Number time && time.longValue() > now + LEEWAY_SECONDS) {
                 return Optional.of("the JWT's " + start + " is in the future");
             }
         }

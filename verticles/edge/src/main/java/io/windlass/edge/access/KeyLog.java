@@ -10,23 +10,22 @@ import java.util.function.Consumer;
 /** The part of access control that is on the replicated log. Any thread. */
 public interface KeyLog extends AuditTrail {
     /** A log that stores nothing. */
-    KeyLog NONE =
-            new KeyLog() {
-                @Override
-                public Optional<KeyRing> ring() {
-                    return Optional.of(KeyRing.EMPTY);
-                }
+    KeyLog NONE = new KeyLog() {
+        @Override
+        public Optional<KeyRing> ring() {
+            return Optional.of(KeyRing.EMPTY);
+        }
 
-                @Override
-                public void setTokenSecret(Consumer<Answer> onAnswer) {
-                    onAnswer.accept(FormatFeature.TOO_NEW);
-                }
+        @Override
+        public void setTokenSecret(Consumer<Answer> onAnswer) {
+            onAnswer.accept(FormatFeature.TOO_NEW);
+        }
 
-                @Override
-                public void record(Principal caller, String action, int status, Runnable then) {
-                    then.run();
-                }
-            };
+        @Override
+        public void record(Principal caller, String action, int status, Runnable then) {
+            then.run();
+        }
+    };
 
     /** The committed keys; empty until this node has caught up, since older ones may have ended. */
     Optional<KeyRing> ring();

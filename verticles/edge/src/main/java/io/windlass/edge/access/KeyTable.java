@@ -79,16 +79,10 @@ final class KeyTable {
 
     private Version merge(List<ApiKey> configured, KeyRing ring, Map<String, Entry> before) {
         Map<String, Entry> entries = new HashMap<>();
-        Stream.concat(ring.keys().stream().map(ApiKey::of), configured.stream())
-                .forEach(
-                        key -> {
-                            Entry old = before.get(key.id());
-                            entries.put(
-                                    key.id(),
-                                    old != null && old.key.equals(key)
-                                            ? old
-                                            : new Entry(key, quotas.get()));
-                        });
+        Stream.concat(ring.keys().stream().map(ApiKey::of), configured.stream()).forEach(key -> {
+            Entry old = before.get(key.id());
+            entries.put(key.id(), old != null && old.key.equals(key) ? old : new Entry(key, quotas.get()));
+        });
         return new Version(List.copyOf(configured), ring, entries);
     }
 }

@@ -33,12 +33,7 @@ import java.util.stream.Stream;
  * @param reach the paths for which it is valid
  * @param user the end user that it is limited to
  */
-public record PageToken(
-        String keyId,
-        long expiresAt,
-        Set<Scope> scopes,
-        AllowedPaths reach,
-        Optional<String> user) {
+public record PageToken(String keyId, long expiresAt, Set<Scope> scopes, AllowedPaths reach, Optional<String> user) {
     private static final String PREFIX = "page.";
     private static final String USER = "user=";
     private static final Pattern CLAIMS = Pattern.compile("[0-9]{1,15} [a-z+]+ .*");
@@ -82,16 +77,16 @@ public record PageToken(
     }
 
     private static PageToken of(String keyId, List<String> words) {
-        Set<Scope> scopes =
-                Stream.of(words.get(1).split("\\+", -1))
-                        .flatMap(word -> Grant.scope(word).stream())
-                        .collect(Collectors.toUnmodifiableSet());
+        Set<Scope> scopes = Stream.of(words.get(1).split("\\+", -1))
+                .flatMap(word -> Grant.scope(word).stream())
+                .collect(Collectors.toUnmodifiableSet());
         List<String> rest = words.subList(2, words.size());
         return new PageToken(
                 keyId,
                 Long.parseLong(words.get(0)),
                 scopes,
-                new AllowedPaths(rest.stream().filter(word -> !word.startsWith(USER)).toList()),
+                new AllowedPaths(
+                        rest.stream().filter(word -> !word.startsWith(USER)).toList()),
                 rest.stream()
                         .filter(word -> word.startsWith(USER))
                         .map(word -> URLDecoder.decode(word.substring(USER.length()), UTF_8))
@@ -114,8 +109,7 @@ public record PageToken(
             }
         }
         long end = Math.min(TimeUnit.SECONDS.toMillis(expiresAt), key.expiresAtMillis());
-        return new Principal(
-                Principal.Kind.TOKEN, key.tenant(), keyId, List.copyOf(grants), user, end);
+        return new Principal(Principal.Kind.TOKEN, key.tenant(), keyId, List.copyOf(grants), user, end);
     }
 
     private static String encode(byte[] bytes) {

@@ -3,16 +3,15 @@ package io.windlass.edge.access;
 /** A caller's rate limit. Any thread. */
 public interface Quota {
     /** No rate limit. */
-    Quota UNLIMITED =
-            new Quota() {
-                @Override
-                public long take() {
-                    return 0;
-                }
+    Quota UNLIMITED = new Quota() {
+        @Override
+        public long take() {
+            return 0;
+        }
 
-                @Override
-                public void owe(int count) {}
-            };
+        @Override
+        public void owe(int count) {}
+    };
 
     /**
      * Acquires one permit. Returns 0 on success, otherwise the nanoseconds until one is available.

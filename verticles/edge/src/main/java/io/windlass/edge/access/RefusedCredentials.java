@@ -41,14 +41,10 @@ public final class RefusedCredentials {
 
     /** Registers the counters. */
     public void register(MeterRegistry registry) {
-        counts.forEach(
-                (port, count) ->
-                        FunctionCounter.builder("windlass.auth.failures", count, LongAdder::sum)
-                                .description(
-                                        "Requests and logins with missing, unknown or expired"
-                                                + " credentials")
-                                .tag("port", port.word())
-                                .register(registry));
+        counts.forEach((port, count) -> FunctionCounter.builder("windlass.auth.failures", count, LongAdder::sum)
+                .description("Requests and logins with missing, unknown or expired" + " credentials")
+                .tag("port", port.word())
+                .register(registry));
     }
 
     /** Notes a refusal of the client at {@code address}. */

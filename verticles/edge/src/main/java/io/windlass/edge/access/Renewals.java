@@ -37,15 +37,13 @@ public final class Renewals {
         byOldToken.remove(previous.token());
         byOldToken.put(previous.token(), renewal);
         isEmpty = false;
-        return Optional.of(
-                renewal.isTaken.completeOnTimeout(false, KEPT_NANOS, TimeUnit.NANOSECONDS));
+        return Optional.of(renewal.isTaken.completeOnTimeout(false, KEPT_NANOS, TimeUnit.NANOSECONDS));
     }
 
     /** Renews {@code caller} if its token has been replaced. */
     public void apply(Caller caller) {
         if (!isEmpty) {
-            find(caller.token())
-                    .ifPresent(found -> found.isTaken.complete(caller.renew(found.next)));
+            find(caller.token()).ifPresent(found -> found.isTaken.complete(caller.renew(found.next)));
         }
     }
 
@@ -57,8 +55,7 @@ public final class Renewals {
     private void forgetOld() {
         long now = System.nanoTime();
         Iterator<Renewal> oldest = byOldToken.values().iterator();
-        while (oldest.hasNext()
-                && (now - oldest.next().sinceNanos > KEPT_NANOS || byOldToken.size() > COUNT_MAX)) {
+        while (oldest.hasNext() && (now - oldest.next().sinceNanos > KEPT_NANOS || byOldToken.size() > COUNT_MAX)) {
             oldest.remove();
         }
         isEmpty = byOldToken.isEmpty();

@@ -13,12 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counters and timers of the binary port, by frame type. Any thread. */
 public final class BinaryMeters {
     private static final List<FrameType> REQUESTS =
-            List.of(
-                    FrameType.HELLO,
-                    FrameType.CALL,
-                    FrameType.TRANSFERS,
-                    FrameType.SCORES,
-                    FrameType.RESOLVE);
+            List.of(FrameType.HELLO, FrameType.CALL, FrameType.TRANSFERS, FrameType.SCORES, FrameType.RESOLVE);
 
     private final Map<FrameType, LongAdder> frames = new EnumMap<>(FrameType.class);
     private final Map<FrameType, Timer> times = new EnumMap<>(FrameType.class);

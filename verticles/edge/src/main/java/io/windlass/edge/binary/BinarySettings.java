@@ -37,14 +37,12 @@ public record BinarySettings(
     private static final int PROTOCOL = 2;
 
     NetServerOptions options() {
-        NetServerOptions options =
-                new NetServerOptions()
-                        .setHost(address.host())
-                        .setPort(address.sharedPort(PROTOCOL))
-                        .setTcpNoDelay(true);
+        NetServerOptions options = new NetServerOptions()
+                .setHost(address.host())
+                .setPort(address.sharedPort(PROTOCOL))
+                .setTcpNoDelay(true);
         tls.ifPresent(files -> files.secure(options));
-        options.setSslHandshakeTimeout(times.hello().toMillis())
-                .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+        options.setSslHandshakeTimeout(times.hello().toMillis()).setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         return options;
     }
 }

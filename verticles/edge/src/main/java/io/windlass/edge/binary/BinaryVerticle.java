@@ -32,29 +32,21 @@ public final class BinaryVerticle extends VerticleBase {
      * @param service executes the requests
      * @param shared state shared by all binary servers of the node
      */
-    public BinaryVerticle(
-            BinarySettings settings,
-            List<Feature<?>> features,
-            Service service,
-            SharedBinary shared) {
+    public BinaryVerticle(BinarySettings settings, List<Feature<?>> features, Service service, SharedBinary shared) {
         this.settings = settings;
         this.shared = shared;
-        Session.Desks desks =
-                new Session.Desks(
-                        PackedHandler.of(features, service),
-                        CallDesk.of(features, service, settings.bodyBytesMax()));
-        this.port =
-                new ClientPort<>(
-                        shared.connections(),
-                        settings.connections(),
-                        socket -> new Connection(socket, shared, desks, settings),
-                        Connection::open);
+        Session.Desks desks = new Session.Desks(
+                PackedHandler.of(features, service), CallDesk.of(features, service, settings.bodyBytesMax()));
+        this.port = new ClientPort<>(
+                shared.connections(),
+                settings.connections(),
+                socket -> new Connection(socket, shared, desks, settings),
+                Connection::open);
     }
 
     @Override
     public Future<?> start() {
-        shared.leaders()
-                .ifPresent(leaders -> vertx.setPeriodic(MOVED_MILLIS, turn -> tell(leaders)));
+        shared.leaders().ifPresent(leaders -> vertx.setPeriodic(MOVED_MILLIS, turn -> tell(leaders)));
         return port.listen(vertx, settings.options(), settings.tls(), checkIntervalMillis());
     }
 
@@ -62,10 +54,7 @@ public final class BinaryVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         port.forEach(connection -> connection.goAway(GO_AWAY_MILLIS));
-        return port.leave(
-                vertx,
-                Duration.ofMillis(GO_AWAY_MILLIS),
-                connection -> connection.leave(System.nanoTime()));
+        return port.leave(vertx, Duration.ofMillis(GO_AWAY_MILLIS), connection -> connection.leave(System.nanoTime()));
     }
 
     /** The port it listens on once it is deployed. */
@@ -78,12 +67,11 @@ public final class BinaryVerticle extends VerticleBase {
     }
 
     private long checkIntervalMillis() {
-        long shortest =
+        long shortest = Math.min(
+                settings.times().hello().toMillis(),
                 Math.min(
-                        settings.times().hello().toMillis(),
-                        Math.min(
-                                settings.times().frame().toMillis(),
-                                settings.times().idle().toMillis()));
+                        settings.times().frame().toMillis(),
+                        settings.times().idle().toMillis()));
         return Math.max(1, Math.min(CHECK_MILLIS_MAX, shortest / CHECKS_PER_TIMEOUT));
     }
 }

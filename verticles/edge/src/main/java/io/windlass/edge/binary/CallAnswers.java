@@ -29,8 +29,7 @@ final class CallAnswers {
     }
 
     private static CallReply of(Problem problem, int flags, String position) {
-        return new CallReply(
-                problem.status(), flags, problem.retryAfterSeconds(), position, json(problem));
+        return new CallReply(problem.status(), flags, problem.retryAfterSeconds(), position, json(problem));
     }
 
     private static ByteBuf json(Document document) {

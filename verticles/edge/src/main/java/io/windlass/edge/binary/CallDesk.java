@@ -29,8 +29,7 @@ record CallDesk(Map<Integer, EndpointCall<?>> calls, int bodyBytesMax) {
         return new CallDesk(Map.copyOf(calls), bodyBytesMax);
     }
 
-    private static <S> void add(
-            Feature<S> feature, Service service, Map<Integer, EndpointCall<?>> calls) {
+    private static <S> void add(Feature<S> feature, Service service, Map<Integer, EndpointCall<?>> calls) {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             if (endpoint.verb() instanceof Verb.Single<S>) {
                 calls.put(endpoint.number(), EndpointCall.of(feature, endpoint, service));
@@ -42,9 +41,7 @@ record CallDesk(Map<Integer, EndpointCall<?>> calls, int bodyBytesMax) {
     void serve(Caller caller, Call call, BooleanSupplier hasLeft, Consumer<CallReply> onReply) {
         EndpointCall<?> endpoint = calls.get(call.endpoint());
         if (endpoint == null) {
-            onReply.accept(
-                    CallAnswers.of(
-                            Problem.of(ProblemKind.NOT_FOUND, "no endpoint has this number")));
+            onReply.accept(CallAnswers.of(Problem.of(ProblemKind.NOT_FOUND, "no endpoint has this number")));
         } else {
             new CallExchange(onReply, hasLeft).serve(endpoint, caller, call.body(), bodyBytesMax);
         }

@@ -21,20 +21,16 @@ final class CallExchange {
 
     CallExchange(Consumer<CallReply> onReply, BooleanSupplier hasLeft) {
         this.hasLeft = hasLeft;
-        this.answer =
-                new OneAnswer<>(
-                        InternalErrors.BINARY, () -> CallAnswers.of(Problem.FAILED), onReply);
+        this.answer = new OneAnswer<>(InternalErrors.BINARY, () -> CallAnswers.of(Problem.FAILED), onReply);
     }
 
     void serve(EndpointCall<?> endpoint, Caller caller, ByteBuf body, int bodyBytesMax) {
-        answer.attempt(
-                () ->
-                        Gate.refuse(caller, endpoint.permission())
-                                .or(endpoint::refusal)
-                                .or(() -> tooLarge(body, bodyBytesMax))
-                                .or(() -> serve(endpoint, caller, body))
-                                .map(CallAnswers::of)
-                                .ifPresent(answer));
+        answer.attempt(() -> Gate.refuse(caller, endpoint.permission())
+                .or(endpoint::refusal)
+                .or(() -> tooLarge(body, bodyBytesMax))
+                .or(() -> serve(endpoint, caller, body))
+                .map(CallAnswers::of)
+                .ifPresent(answer));
     }
 
     private Optional<Problem> serve(EndpointCall<?> endpoint, Caller caller, ByteBuf body) {
@@ -46,8 +42,6 @@ final class CallExchange {
     }
 
     private static Optional<Problem> tooLarge(ByteBuf body, int bytesMax) {
-        return body.readableBytes() > bytesMax
-                ? Optional.of(Problem.ofLargeBody(bytesMax))
-                : Optional.empty();
+        return body.readableBytes() > bytesMax ? Optional.of(Problem.ofLargeBody(bytesMax)) : Optional.empty();
     }
 }

@@ -28,8 +28,7 @@ final class Connection implements Session.Line, ClientPort.Client {
     private static final Duration GRACE_PERIOD = Duration.ofMillis(200);
 
     /** Adaptive sizing reads large frames in few calls without wasting memory on small ones. */
-    private static final AdaptiveRecvByteBufAllocator READS =
-            new AdaptiveRecvByteBufAllocator(2_048, 65_536, 524_288);
+    private static final AdaptiveRecvByteBufAllocator READS = new AdaptiveRecvByteBufAllocator(2_048, 65_536, 524_288);
 
     private final NetSocketInternal socket;
     private final BinaryTimes times;
@@ -45,11 +44,7 @@ final class Connection implements Session.Line, ClientPort.Client {
     private long frameBytes;
     private int room;
 
-    Connection(
-            NetSocketInternal socket,
-            SharedBinary shared,
-            Session.Desks desks,
-            BinarySettings settings) {
+    Connection(NetSocketInternal socket, SharedBinary shared, Session.Desks desks, BinarySettings settings) {
         this.socket = socket;
         this.times = settings.times();
         this.shared = shared;
@@ -115,10 +110,7 @@ final class Connection implements Session.Line, ClientPort.Client {
     private void adjustReservation() {
         int more = splitter.heldBytes() - room;
         if (more > 0 && !shared.room().tryAcquire(more)) {
-            end(
-                    new Breach(
-                            ProtocolError.NO_ROOM,
-                            "no memory left for incomplete frames: try again later"));
+            end(new Breach(ProtocolError.NO_ROOM, "no memory left for incomplete frames: try again later"));
             return;
         }
         if (more < 0) {

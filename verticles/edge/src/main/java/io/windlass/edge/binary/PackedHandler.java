@@ -43,8 +43,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
         return Map.copyOf(handlers);
     }
 
-    private static <S> void add(
-            Feature<S> feature, Service service, Map<Integer, PackedHandler<?>> handlers) {
+    private static <S> void add(Feature<S> feature, Service service, Map<Integer, PackedHandler<?>> handlers) {
         for (PackedKind<S> kind : feature.packed()) {
             Optional<FrameType> type = FrameType.of(kind.number());
             Invariant.hold(
@@ -52,10 +51,8 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
                             && type.get().itemBytes() == kind.commandBytes()
                             && reply(type.get()).itemBytes() == kind.resultBytes(),
                     "no frames are laid out for the packed kind " + kind.number());
-            PackedHandler<?> other =
-                    handlers.put(
-                            kind.number(),
-                            new PackedHandler<>(feature, feature.access().system(), kind, service));
+            PackedHandler<?> other = handlers.put(
+                    kind.number(), new PackedHandler<>(feature, feature.access().system(), kind, service));
             Invariant.hold(other == null, "two packed kinds have the number " + kind.number());
         }
     }
@@ -87,8 +84,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
      */
     boolean serve(Caller caller, byte[] commands, Receiver receiver) {
         int count = commands.length / kind.commandBytes();
-        OneAnswer<byte[]> answer =
-                new OneAnswer<>(InternalErrors.BINARY, () -> failed(count), receiver::results);
+        OneAnswer<byte[]> answer = new OneAnswer<>(InternalErrors.BINARY, () -> failed(count), receiver::results);
         boolean[] isWellFormed = {true};
         answer.attempt(() -> isWellFormed[0] = serve(caller, commands, answer));
         return isWellFormed[0];
@@ -109,8 +105,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
 
     private boolean serve(Caller caller, byte[] commands, OneAnswer<byte[]> answer) {
         boolean reads = may(caller, Endpoint.Scope.READ);
-        Optional<Packed<S>> opened =
-                kind.opener().open(new Packed.Caller(caller.tenant(), reads), commands);
+        Optional<Packed<S>> opened = kind.opener().open(new Packed.Caller(caller.tenant(), reads), commands);
         if (opened.isEmpty()) {
             return false;
         }
@@ -124,8 +119,7 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
         } else {
             // take() has charged for the first command.
             caller.quota().owe(Math.max(0, packed.count() - 1));
-            service.callPacked(
-                    feature, packed, () -> answer.attempt(() -> answer.accept(packed.results())));
+            service.callPacked(feature, packed, () -> answer.attempt(() -> answer.accept(packed.results())));
         }
         return true;
     }
@@ -140,22 +134,14 @@ record PackedHandler<S>(Feature<S> feature, String system, PackedKind<S> kind, S
         caller.quota().owe(Math.max(0, names.size() - 1));
         for (int i = 0; i < names.size(); i++) {
             int index = i;
-            OneAnswer<ResolveReply.Handle> answer =
-                    new OneAnswer<>(
-                            InternalErrors.BINARY,
-                            () -> HandleLookup.handle(Unavailable.FAILED),
-                            handle -> resolution.answered(index, handle));
-            answer.attempt(
-                    () ->
-                            service.ask(
-                                    feature,
-                                    kind.resolver().handleOf(caller.tenant(), names.get(index)),
-                                    reply ->
-                                            answer.attempt(
-                                                    () ->
-                                                            answer.accept(
-                                                                    HandleLookup.handle(
-                                                                            reply.answer())))));
+            OneAnswer<ResolveReply.Handle> answer = new OneAnswer<>(
+                    InternalErrors.BINARY,
+                    () -> HandleLookup.handle(Unavailable.FAILED),
+                    handle -> resolution.answered(index, handle));
+            answer.attempt(() -> service.ask(
+                    feature,
+                    kind.resolver().handleOf(caller.tenant(), names.get(index)),
+                    reply -> answer.attempt(() -> answer.accept(HandleLookup.handle(reply.answer())))));
         }
         resolution.asked();
     }

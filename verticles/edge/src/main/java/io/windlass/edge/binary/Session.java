@@ -95,10 +95,7 @@ final class Session implements FrameSplitter.Receiver {
 
     @Override
     public void frame(FrameHeader header, ByteBuf payload) {
-        Optional<Breach> breach =
-                greeted.isEmpty()
-                        ? hello(header, payload)
-                        : request(greeted.get(), header, payload);
+        Optional<Breach> breach = greeted.isEmpty() ? hello(header, payload) : request(greeted.get(), header, payload);
         breach.ifPresent(line::end);
     }
 
@@ -133,7 +130,8 @@ final class Session implements FrameSplitter.Receiver {
         meters.came(header.type(), 0);
         long startNanos = System.nanoTime();
         ByteBuf reply = PooledByteBufAllocator.DEFAULT.directBuffer();
-        FrameWriter.write(reply, reply(caller.get()), header.correlation(), caller.get().tenant());
+        FrameWriter.write(
+                reply, reply(caller.get()), header.correlation(), caller.get().tenant());
         line.send(reply);
         meters.answered(header.type(), startNanos);
         return Optional.empty();
@@ -181,8 +179,7 @@ final class Session implements FrameSplitter.Receiver {
                 line.end();
                 yield Optional.empty();
             }
-            default ->
-                    breach(ProtocolError.UNKNOWN_TYPE, "a node does not accept " + header.type());
+            default -> breach(ProtocolError.UNKNOWN_TYPE, "a node does not accept " + header.type());
         };
     }
 
@@ -192,17 +189,15 @@ final class Session implements FrameSplitter.Receiver {
             return breach(ProtocolError.UNKNOWN_TYPE, "this node does not accept " + header.type());
         }
         int cost = Math.max(1, header.itemCount());
-        Optional<Breach> breach =
-                checkItemCount(header.itemCount())
-                        .or(() -> checkScope(caller, handler))
-                        .or(() -> take(cost));
+        Optional<Breach> breach = checkItemCount(header.itemCount())
+                .or(() -> checkScope(caller, handler))
+                .or(() -> take(cost));
         if (breach.isPresent()) {
             return breach;
         }
         Pending pending = pending(header, cost);
         boolean isWellFormed =
-                handler.serve(
-                        caller, ByteBufUtil.getBytes(payload), results -> answer(results, pending));
+                handler.serve(caller, ByteBufUtil.getBytes(payload), results -> answer(results, pending));
         return isWellFormed ? Optional.empty() : malformed(header);
     }
 
@@ -213,10 +208,9 @@ final class Session implements FrameSplitter.Receiver {
         }
         Resolve resolve = read.get();
         PackedHandler<?> handler = packed.get(resolve.frames());
-        Optional<Breach> breach =
-                checkItemCount(resolve.names().size())
-                        .or(() -> checkScope(caller, handler))
-                        .or(() -> take(1));
+        Optional<Breach> breach = checkItemCount(resolve.names().size())
+                .or(() -> checkScope(caller, handler))
+                .or(() -> take(1));
         if (breach.isEmpty()) {
             Pending pending = pending(header, 1);
             handler.resolve(caller, resolve.names(), reply -> answer(reply, pending));
@@ -232,32 +226,25 @@ final class Session implements FrameSplitter.Receiver {
         Optional<Breach> breach = take(1);
         if (breach.isEmpty()) {
             Pending pending = pending(header, 1);
-            desks.calls()
-                    .serve(caller, call.get(), line::hasEnded, reply -> answer(reply, pending));
+            desks.calls().serve(caller, call.get(), line::hasEnded, reply -> answer(reply, pending));
         }
         return breach;
     }
 
     private static Optional<Breach> checkItemCount(int items) {
         return items > BinarySettings.ITEMS_MAX
-                ? breach(
-                        ProtocolError.TOO_MANY_ITEMS,
-                        items + " items, " + BinarySettings.ITEMS_MAX + " are allowed")
+                ? breach(ProtocolError.TOO_MANY_ITEMS, items + " items, " + BinarySettings.ITEMS_MAX + " are allowed")
                 : Optional.empty();
     }
 
     private static Optional<Breach> checkScope(Caller caller, PackedHandler<?> handler) {
-        return handler.admits(caller)
-                ? Optional.empty()
-                : breach(ProtocolError.UNAUTHORIZED, handler.refusal(caller));
+        return handler.admits(caller) ? Optional.empty() : breach(ProtocolError.UNAUTHORIZED, handler.refusal(caller));
     }
 
     private Optional<Breach> take(int cost) {
         return allowance.take(cost)
                 ? Optional.empty()
-                : breach(
-                        ProtocolError.CREDIT_EXCEEDED,
-                        "the client has sent more than its credit allows");
+                : breach(ProtocolError.CREDIT_EXCEEDED, "the client has sent more than its credit allows");
     }
 
     /** An accepted request with its credit cost and arrival time. */
@@ -275,8 +262,7 @@ final class Session implements FrameSplitter.Receiver {
         ByteBuf answer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         answer.writeZero(FrameHeader.BYTES).writeBytes(items);
         int count = items.length / type.itemBytes();
-        new FrameHeader(type, items.length, count, request.correlation(), request.tenant())
-                .write(answer, 0);
+        new FrameHeader(type, items.length, count, request.correlation(), request.tenant()).write(answer, 0);
         sendWithCredit(answer, pending);
     }
 
@@ -297,9 +283,7 @@ final class Session implements FrameSplitter.Receiver {
     }
 
     private static Optional<Breach> malformed(FrameHeader header) {
-        return breach(
-                ProtocolError.MALFORMED_PAYLOAD,
-                "the payload is not laid out like " + header.type());
+        return breach(ProtocolError.MALFORMED_PAYLOAD, "the payload is not laid out like " + header.type());
     }
 
     private static Optional<Breach> breach(ProtocolError error, String detail) {

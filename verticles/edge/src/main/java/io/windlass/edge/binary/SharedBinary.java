@@ -32,22 +32,16 @@ public record SharedBinary(
      * @param all the connection count of all ports
      */
     public static SharedBinary of(
-            MeterRegistry registry,
-            Callers callers,
-            OpenConnections all,
-            MemoryPool room,
-            ReplyRoom replies) {
+            MeterRegistry registry, Callers callers, OpenConnections all, MemoryPool room, ReplyRoom replies) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.binary.connections", connections, OpenConnections::count)
                 .description("Open connections of the binary port")
                 .register(registry);
-        return new SharedBinary(
-                new BinaryMeters(registry), callers, connections, room, replies, Optional.empty());
+        return new SharedBinary(new BinaryMeters(registry), callers, connections, room, replies, Optional.empty());
     }
 
     /** Returns a copy that announces the leaders of a cluster. */
     public SharedBinary with(LeaderMap ofCluster) {
-        return new SharedBinary(
-                meters, callers, connections, room, replies, Optional.of(ofCluster));
+        return new SharedBinary(meters, callers, connections, room, replies, Optional.of(ofCluster));
     }
 }

@@ -42,7 +42,11 @@ public record Frame(FrameKind kind, long number, List<byte[]> parts, int payload
 
     /** A frame with a payload in several parts. */
     static Frame of(FrameKind kind, long number, List<byte[]> parts) {
-        return new Frame(kind, number, parts, parts.stream().mapToInt(part -> part.length).sum());
+        return new Frame(
+                kind,
+                number,
+                parts,
+                parts.stream().mapToInt(part -> part.length).sum());
     }
 
     /** The frame size including the header. */

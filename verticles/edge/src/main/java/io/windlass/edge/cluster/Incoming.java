@@ -35,11 +35,7 @@ final class Incoming implements PeerSocket.End {
         void gone(Incoming connection, String why);
     }
 
-    Incoming(
-            NetSocketInternal socket,
-            PeerSettings settings,
-            MessageDispatcher arrivals,
-            Owner owner) {
+    Incoming(NetSocketInternal socket, PeerSettings settings, MessageDispatcher arrivals, Owner owner) {
         this.settings = settings;
         this.arrivals = arrivals;
         this.owner = owner;
@@ -91,8 +87,7 @@ final class Incoming implements PeerSocket.End {
     }
 
     private void hello(FrameKind kind, byte[] payload) {
-        Optional<PeerHello> hello =
-                kind == FrameKind.HELLO ? PeerHello.read(payload) : Optional.empty();
+        Optional<PeerHello> hello = kind == FrameKind.HELLO ? PeerHello.read(payload) : Optional.empty();
         if (hello.isEmpty()) {
             line.close("it sends no handshake");
             return;
@@ -117,11 +112,8 @@ final class Incoming implements PeerSocket.End {
     }
 
     private void serve(Peer peer, long number, byte[] request) {
-        boolean isServed =
-                arrivals.request(
-                        peer.name(),
-                        request,
-                        answer -> answer(peer, Frame.of(FrameKind.ANSWER, number, answer)));
+        boolean isServed = arrivals.request(
+                peer.name(), request, answer -> answer(peer, Frame.of(FrameKind.ANSWER, number, answer)));
         if (!isServed) {
             answer(peer, Frame.of(FrameKind.NO_ANSWER, number));
         }

@@ -15,8 +15,7 @@ import org.slf4j.LoggerFactory;
  * rethrown, because all receivers share the connection. Any thread.
  */
 final class MessageDispatcher {
-    private static final StackTraces TRACES =
-            new StackTraces(LoggerFactory.getLogger(MessageDispatcher.class));
+    private static final StackTraces TRACES = new StackTraces(LoggerFactory.getLogger(MessageDispatcher.class));
 
     private final Map<Integer, ReplicaLink.Receiver> partitions = new ConcurrentHashMap<>();
     private volatile Optional<PeerCalls.Server> server = Optional.empty();

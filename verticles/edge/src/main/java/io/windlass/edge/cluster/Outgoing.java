@@ -45,12 +45,7 @@ final class Outgoing implements PeerSocket.End {
     /**
      * @param data the state of this node's data, sent in hellos and pings
      */
-    Outgoing(
-            NetSocketInternal socket,
-            PeerSettings settings,
-            PeerMeters meters,
-            OwnData data,
-            Owner owner) {
+    Outgoing(NetSocketInternal socket, PeerSettings settings, PeerMeters meters, OwnData data, Owner owner) {
         this.owner = owner;
         this.data = data;
         this.settings = settings;
@@ -61,7 +56,8 @@ final class Outgoing implements PeerSocket.End {
 
     void open(String to) {
         line.open();
-        line.sendFirst(Frame.of(FrameKind.HELLO, 0, PeerHello.of(settings, to, data).write()));
+        line.sendFirst(
+                Frame.of(FrameKind.HELLO, 0, PeerHello.of(settings, to, data).write()));
     }
 
     /** Sends a frame, or drops it if the queue is full. Any thread. */

@@ -37,13 +37,7 @@ final class Peer implements Outgoing.Owner {
     private long timer = -1;
     private boolean isAway;
 
-    Peer(
-            String name,
-            Address address,
-            PeerSettings settings,
-            PeerMeters meters,
-            Vertx vertx,
-            OwnData ownData) {
+    Peer(String name, Address address, PeerSettings settings, PeerMeters meters, Vertx vertx, OwnData ownData) {
         this.address = address;
         this.ownData = ownData;
         this.name = name;
@@ -146,10 +140,7 @@ final class Peer implements Outgoing.Owner {
         }
         logFailure(why);
         failures++;
-        timer =
-                vertx.setTimer(
-                        BACKOFF.millis(failures, ThreadLocalRandom.current()::nextLong),
-                        now -> dial());
+        timer = vertx.setTimer(BACKOFF.millis(failures, ThreadLocalRandom.current()::nextLong), now -> dial());
     }
 
     /** Logs an outage once, however the retries fail, and any other error when it changes. */
@@ -167,12 +158,10 @@ final class Peer implements Outgoing.Owner {
     private void dial() {
         timer = -1;
 
-        client.ifPresent(
-                netClient ->
-                        netClient
-                                .connect(address.port(), address.host())
-                                .onSuccess(this::opened)
-                                .onFailure(why -> lost(Reasons.of(why))));
+        client.ifPresent(netClient -> netClient
+                .connect(address.port(), address.host())
+                .onSuccess(this::opened)
+                .onFailure(why -> lost(Reasons.of(why))));
     }
 
     private void opened(NetSocket socket) {
@@ -180,8 +169,7 @@ final class Peer implements Outgoing.Owner {
             socket.close();
             return;
         }
-        Outgoing connection =
-                new Outgoing((NetSocketInternal) socket, settings, meters, ownData, this);
+        Outgoing connection = new Outgoing((NetSocketInternal) socket, settings, meters, ownData, this);
         opened = Optional.of(connection);
         connection.open(name);
     }

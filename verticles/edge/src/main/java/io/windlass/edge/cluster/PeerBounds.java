@@ -15,6 +15,5 @@ public record PeerBounds(int messageBytesMax, long waitingBytesMax, int callsMax
      * The defaults: a message may be twice the largest Raft append, and the timeout is that of a
      * command.
      */
-    public static final PeerBounds USUAL =
-            new PeerBounds(16 << 20, 64L << 20, 65_536, Duration.ofSeconds(10));
+    public static final PeerBounds USUAL = new PeerBounds(16 << 20, 64L << 20, 65_536, Duration.ofSeconds(10));
 }

@@ -8,22 +8,20 @@ import java.util.function.Consumer;
 /** Requests from node to node, each with at most one answer. Any thread. */
 public interface PeerCalls {
     /** The implementation for a standalone node: no peer is reachable. */
-    PeerCalls NONE =
-            new PeerCalls() {
-                @Override
-                public boolean isReachable(String node) {
-                    return false;
-                }
+    PeerCalls NONE = new PeerCalls() {
+        @Override
+        public boolean isReachable(String node) {
+            return false;
+        }
 
-                @Override
-                public void call(
-                        String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
-                    onAnswer.accept(Optional.empty());
-                }
+        @Override
+        public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+            onAnswer.accept(Optional.empty());
+        }
 
-                @Override
-                public void serve(Server server) {}
-            };
+        @Override
+        public void serve(Server server) {}
+    };
 
     /** Handles requests from other nodes. */
     @FunctionalInterface

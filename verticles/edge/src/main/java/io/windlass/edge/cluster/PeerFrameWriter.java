@@ -50,12 +50,10 @@ final class PeerFrameWriter {
         int bytes = full.readableBytes();
         piece = Unpooled.EMPTY_BUFFER;
         unsentBytes += bytes;
-        context.writeAndFlush(full)
-                .addListener(
-                        written -> {
-                            unsentBytes -= bytes;
-                            onRoom.run();
-                        });
+        context.writeAndFlush(full).addListener(written -> {
+            unsentBytes -= bytes;
+            onRoom.run();
+        });
     }
 
     /**

@@ -23,13 +23,7 @@ import java.util.Optional;
  * @param caller empty from a node that expects to be in the settings of all others
  */
 record PeerHello(
-        int version,
-        String cluster,
-        String from,
-        String to,
-        int format,
-        String data,
-        Optional<Caller> caller) {
+        int version, String cluster, String from, String to, int format, String data, Optional<Caller> caller) {
     /** The only version so far. */
     static final int VERSION = 1;
 
@@ -92,20 +86,16 @@ record PeerHello(
     }
 
     byte[] write() {
-        Sink sink =
-                new Sink(BYTES_MAX)
-                        .u32(MAGIC)
-                        .u16(version)
-                        .text(cluster)
-                        .text(from)
-                        .text(to)
-                        .u16(format)
-                        .text(data);
+        Sink sink = new Sink(BYTES_MAX)
+                .u32(MAGIC)
+                .u16(version)
+                .text(cluster)
+                .text(from)
+                .text(to)
+                .u16(format)
+                .text(data);
         caller.ifPresent(
-                own ->
-                        sink.text(own.address().host())
-                                .u16(own.address().port())
-                                .u8(own.isPlaced() ? 1 : 0));
+                own -> sink.text(own.address().host()).u16(own.address().port()).u8(own.isPlaced() ? 1 : 0));
         return sink.toBytes();
     }
 

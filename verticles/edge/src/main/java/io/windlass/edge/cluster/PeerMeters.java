@@ -20,29 +20,13 @@ final class PeerMeters {
     PeerMeters(MeterRegistry registry, String node) {
         count(registry, node, "windlass.peer.sent", sentFrames, "Frames sent to a node");
         count(registry, node, "windlass.peer.sent.bytes", sentBytes, "Bytes sent to a node");
-        count(
-                registry,
-                node,
-                "windlass.peer.received",
-                receivedFrames,
-                "Frames received from a node");
-        count(
-                registry,
-                node,
-                "windlass.peer.received.bytes",
-                receivedBytes,
-                "Bytes received from a node");
-        count(
-                registry,
-                node,
-                "windlass.peer.dropped",
-                dropped,
-                "Frames dropped because the queue was full");
-        roundTrip =
-                AnswerTimes.timer("windlass.peer.roundtrip")
-                        .description("Round-trip time of a ping")
-                        .tag("node", node)
-                        .register(registry);
+        count(registry, node, "windlass.peer.received", receivedFrames, "Frames received from a node");
+        count(registry, node, "windlass.peer.received.bytes", receivedBytes, "Bytes received from a node");
+        count(registry, node, "windlass.peer.dropped", dropped, "Frames dropped because the queue was full");
+        roundTrip = AnswerTimes.timer("windlass.peer.roundtrip")
+                .description("Round-trip time of a ping")
+                .tag("node", node)
+                .register(registry);
     }
 
     /** Counts a sent frame. */
@@ -67,8 +51,7 @@ final class PeerMeters {
         roundTrip.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    private static void count(
-            MeterRegistry registry, String node, String name, LongAdder count, String what) {
+    private static void count(MeterRegistry registry, String node, String name, LongAdder count, String what) {
         FunctionCounter.builder(name, count, LongAdder::sum)
                 .description(what)
                 .tag("node", node)

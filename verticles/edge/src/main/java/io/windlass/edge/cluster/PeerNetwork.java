@@ -63,12 +63,10 @@ public final class PeerNetwork implements PeerCalls {
 
     /** Starts listening and connecting; completes with the bound port. Call only once. */
     public Future<Integer> start() {
-        return vertx.deployVerticle(verticle)
-                .map(
-                        id -> {
-                            deployed = Optional.of(id);
-                            return verticle.port();
-                        });
+        return vertx.deployVerticle(verticle).map(id -> {
+            deployed = Optional.of(id);
+            return verticle.port();
+        });
     }
 
     /** Closes all connections permanently; pending calls complete with an empty answer. */
@@ -153,8 +151,7 @@ public final class PeerNetwork implements PeerCalls {
     }
 
     void send(String node, int partition, List<byte[]> message) {
-        connection(node)
-                .ifPresent(open -> open.send(Frame.of(FrameKind.MESSAGE, partition, message)));
+        connection(node).ifPresent(open -> open.send(Frame.of(FrameKind.MESSAGE, partition, message)));
     }
 
     /** The connection to {@code node}, once its handshake has succeeded. */

@@ -81,13 +81,9 @@ final class PeerRoster {
     Optional<String> refusal(PeerHello hello) {
         Peer known = peers.get(hello.from());
         return (known == null ? refusalOfGuest(hello) : refusalOfTwin(known, hello))
-                .or(
-                        () ->
-                                (known == null
-                                                ? own.fits(hello.data())
-                                                : known.hasData(hello.data()))
-                                        ? Optional.empty()
-                                        : Optional.of("has data of another cluster"))
+                .or(() -> (known == null ? own.fits(hello.data()) : known.hasData(hello.data()))
+                        ? Optional.empty()
+                        : Optional.of("has data of another cluster"))
                 .map(why -> "node " + hello.from() + " " + why);
     }
 
@@ -107,25 +103,25 @@ final class PeerRoster {
      */
     void turn(Set<String> calling) {
         Map<String, Address> wanted = placed;
-        wanted.forEach(
-                (name, address) -> {
-                    if (!settings.nodes().containsKey(name) && !calling.contains(name)) {
-                        learn(name, address);
-                    }
-                });
+        wanted.forEach((name, address) -> {
+            if (!settings.nodes().containsKey(name) && !calling.contains(name)) {
+                learn(name, address);
+            }
+        });
         for (String name : names) {
-            if (!settings.nodes().containsKey(name)
-                    && !wanted.containsKey(name)
-                    && !calling.contains(name)) {
+            if (!settings.nodes().containsKey(name) && !wanted.containsKey(name) && !calling.contains(name)) {
                 forget(name);
             }
         }
     }
 
     private Optional<String> refusalOfGuest(PeerHello hello) {
-        boolean isPlaced =
-                hello.caller().filter(caller -> own.isPlaced() || caller.isPlaced()).isPresent();
-        if (!isPlaced || settings.advertised().isEmpty() || !NAME.matcher(hello.from()).matches()) {
+        boolean isPlaced = hello.caller()
+                .filter(caller -> own.isPlaced() || caller.isPlaced())
+                .isPresent();
+        if (!isPlaced
+                || settings.advertised().isEmpty()
+                || !NAME.matcher(hello.from()).matches()) {
             return Optional.of("is not a configured peer");
         }
         return peers.size() + 1 < PeerSettings.NODES_MAX
@@ -138,7 +134,8 @@ final class PeerRoster {
         Address at = known.address();
         return hello.caller()
                 .filter(caller -> !settings.nodes().containsKey(known.name()))
-                .filter(caller -> !caller.address().equals(at) && known.connection().isPresent())
+                .filter(caller ->
+                        !caller.address().equals(at) && known.connection().isPresent())
                 .map(caller -> "runs at " + at.withPort(at.port()) + ": choose another node.id");
     }
 

@@ -51,11 +51,7 @@ public record PeerSettings(
 
     /** The settings of a node that works only with {@code nodes}. */
     public PeerSettings(
-            String cluster,
-            String node,
-            Map<String, Address> nodes,
-            Optional<PeerTls> tls,
-            PeerBounds bounds) {
+            String cluster, String node, Map<String, Address> nodes, Optional<PeerTls> tls, PeerBounds bounds) {
         this(cluster, node, nodes, tls, bounds, Optional.empty());
     }
 
@@ -64,14 +60,12 @@ public record PeerSettings(
         NetServerOptions options =
                 new NetServerOptions().setHost(own.host()).setPort(own.port()).setTcpNoDelay(true);
         tls.map(PeerTls::serverOptions)
-                .ifPresent(
-                        wanted ->
-                                options.setSsl(true)
-                                        .setClientAuth(wanted.getClientAuth())
-                                        .setKeyCertOptions(wanted.getKeyCertOptions())
-                                        .setTrustOptions(wanted.getTrustOptions())
-                                        .setEnabledSecureTransportProtocols(TlsFiles.PROTOCOLS)
-                                        .setSslHandshakeTimeout(HANDSHAKE_SECONDS));
+                .ifPresent(wanted -> options.setSsl(true)
+                        .setClientAuth(wanted.getClientAuth())
+                        .setKeyCertOptions(wanted.getKeyCertOptions())
+                        .setTrustOptions(wanted.getTrustOptions())
+                        .setEnabledSecureTransportProtocols(TlsFiles.PROTOCOLS)
+                        .setSslHandshakeTimeout(HANDSHAKE_SECONDS));
         return options;
     }
 

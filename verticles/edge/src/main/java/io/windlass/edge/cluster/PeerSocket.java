@@ -22,8 +22,7 @@ final class PeerSocket implements FrameReader.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerSocket.class);
 
     /** Adaptive sizing reads large frames in few calls without wasting memory on small ones. */
-    private static final AdaptiveRecvByteBufAllocator READS =
-            new AdaptiveRecvByteBufAllocator(2_048, 65_536, 524_288);
+    private static final AdaptiveRecvByteBufAllocator READS = new AdaptiveRecvByteBufAllocator(2_048, 65_536, 524_288);
 
     private final NetSocketInternal socket;
     private final ChannelHandlerContext context;

@@ -38,11 +38,7 @@ public record PeerTls(TlsFiles own, String authority) {
     Future<Options> options(Vertx vertx, List<Buffer> contents) {
         PemTrustOptions trusted = new PemTrustOptions().addCertValue(contents.get(2));
         return own.pair(vertx, contents.get(0), contents.get(1))
-                .map(
-                        pair ->
-                                new Options(
-                                        serverOptions(pair, trusted),
-                                        clientOptions(pair, trusted)));
+                .map(pair -> new Options(serverOptions(pair, trusted), clientOptions(pair, trusted)));
     }
 
     /** The options for inbound connections. */

@@ -88,7 +88,8 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
 
     @Override
     public void gone(Incoming connection, String why) {
-        boolean isUnidentified = connections.remove(connection) && connection.from().isEmpty();
+        boolean isUnidentified =
+                connections.remove(connection) && connection.from().isEmpty();
         if (isUnidentified
                 && !Reasons.isAbsence(why)
                 && loggedRefusals.size() < LOGGED_REFUSALS_MAX
@@ -110,16 +111,9 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
             return Future.succeededFuture();
         }
         PeerTls files = settings.tls().get();
-        Certificates.Receiver receiver =
-                contents ->
-                        files.options(vertx, contents)
-                                .compose(
-                                        both ->
-                                                server.updateSSLOptions(both.server(), true)
-                                                        .compose(
-                                                                done ->
-                                                                        client.updateSSLOptions(
-                                                                                both.client())));
+        Certificates.Receiver receiver = contents -> files.options(vertx, contents)
+                .compose(both -> server.updateSSLOptions(both.server(), true)
+                        .compose(done -> client.updateSSLOptions(both.client())));
         return new Certificates(vertx, files.paths(), receiver).watch();
     }
 
@@ -138,11 +132,10 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
         long nowNanos = System.nanoTime();
         peers.values().forEach(peer -> peer.turn(nowNanos));
         List.copyOf(connections).forEach(Incoming::turn);
-        roster.turn(
-                connections.stream()
-                        .flatMap(connection -> connection.from().stream())
-                        .map(Peer::name)
-                        .collect(Collectors.toSet()));
+        roster.turn(connections.stream()
+                .flatMap(connection -> connection.from().stream())
+                .map(Peer::name)
+                .collect(Collectors.toSet()));
         clocks.turn();
         vertx.setTimer(TURN_MILLIS, now -> turn());
     }

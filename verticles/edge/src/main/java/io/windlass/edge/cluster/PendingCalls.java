@@ -43,12 +43,11 @@ final class PendingCalls {
 
     /** Completes timed-out calls with an empty answer. */
     void expire(long nowNanos) {
-        waiting.forEach(
-                (number, call) -> {
-                    if (nowNanos - call.sinceNanos > timeoutNanos) {
-                        answer(number, Optional.empty());
-                    }
-                });
+        waiting.forEach((number, call) -> {
+            if (nowNanos - call.sinceNanos > timeoutNanos) {
+                answer(number, Optional.empty());
+            }
+        });
     }
 
     /** Completes all pending calls with an empty answer. */

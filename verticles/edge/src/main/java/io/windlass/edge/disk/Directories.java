@@ -33,8 +33,7 @@ final class Directories {
     static void makePrivate(Path directory) {
         try {
             if (((Integer) Files.getAttribute(directory, "unix:mode") & STICKY) == 0) {
-                Files.setPosixFilePermissions(
-                        directory, PosixFilePermissions.fromString("rwx------"));
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
         } catch (IOException | UnsupportedOperationException e) {
             LOG.warn("other users may be able to read {}: {}", directory, e.toString());

@@ -59,10 +59,7 @@ final class DirectoryLock implements Closeable {
 
     private static FileChannel locked(Path directory) throws IOException {
         FileChannel channel =
-                FileChannel.open(
-                        FileNames.lock(directory),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+                FileChannel.open(FileNames.lock(directory), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         boolean taken = false;
         try {
             taken = channel.tryLock() != null;
@@ -79,9 +76,7 @@ final class DirectoryLock implements Closeable {
 
     private static IOException inUse(Path directory) {
         return new IOException(
-                "the data directory "
-                        + directory
-                        + " is in use by another process: stop it, or set another data.dir");
+                "the data directory " + directory + " is in use by another process: stop it, or set another data.dir");
     }
 
     @Override

@@ -58,25 +58,22 @@ public record DirectoryStore(Path root) implements ObjectStore {
 
     @Override
     public void list(String folder, Consumer<Listed> receiver) throws IOException {
-        Files.walkFileTree(
-                FileNames.file(root, folder),
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes found) {
-                        String key = root.relativize(file).toString();
-                        receiver.accept(new Listed(key, found.lastModifiedTime().toMillis()));
-                        return FileVisitResult.CONTINUE;
-                    }
+        Files.walkFileTree(FileNames.file(root, folder), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes found) {
+                String key = root.relativize(file).toString();
+                receiver.accept(new Listed(key, found.lastModifiedTime().toMillis()));
+                return FileVisitResult.CONTINUE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFileFailed(Path file, IOException problem)
-                            throws IOException {
-                        if (problem instanceof NoSuchFileException) {
-                            return FileVisitResult.CONTINUE;
-                        }
-                        throw problem;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException problem) throws IOException {
+                if (problem instanceof NoSuchFileException) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw problem;
+            }
+        });
     }
 
     @Override

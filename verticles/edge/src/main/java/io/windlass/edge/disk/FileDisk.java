@@ -46,8 +46,7 @@ public final class FileDisk implements Disk, Closeable {
     private final Ballast ballast;
     private final Map<Path, Optional<SegmentFile>> openFiles = new ConcurrentHashMap<>();
 
-    private FileDisk(Path root, DirectoryLock lock, ZeroFiller filler, DiskBudget budget)
-            throws IOException {
+    private FileDisk(Path root, DirectoryLock lock, ZeroFiller filler, DiskBudget budget) throws IOException {
         this.root = root;
         this.files = new FileView(root);
         this.lock = lock;
@@ -73,16 +72,12 @@ public final class FileDisk implements Disk, Closeable {
     /**
      * Like {@link #open(Path, long)}, with the reserve for money; 0 for one that suits the disk.
      */
-    public static FileDisk open(Path root, long fillBytesPerSecond, long reserveBytes)
-            throws IOException {
+    public static FileDisk open(Path root, long fillBytesPerSecond, long reserveBytes) throws IOException {
         Directories.make(root);
         DirectoryLock lock = DirectoryLock.take(root);
         if (Files.exists(FileNames.restore(root))) {
             lock.close();
-            throw new IOException(
-                    "a restore into "
-                            + root
-                            + " was interrupted: empty the directory and restore again");
+            throw new IOException("a restore into " + root + " was interrupted: empty the directory and restore again");
         }
         Directories.makePrivate(root);
         DiskBudget budget = new DiskBudget(root, reserveBytes);
@@ -172,15 +167,13 @@ public final class FileDisk implements Disk, Closeable {
     public void deleteTree(String directory) throws IOException {
         Path top = FileNames.file(root, directory);
         Invariant.hold(
-                openFiles.keySet().stream().noneMatch(file -> file.startsWith(top)),
-                "a file is open in " + directory);
+                openFiles.keySet().stream().noneMatch(file -> file.startsWith(top)), "a file is open in " + directory);
         Directories.delete(top);
     }
 
     private void remove(String path, boolean mayReuse) throws IOException {
         Path file = FileNames.file(root, path);
-        Invariant.hold(
-                !openFiles.containsKey(file), "a file that is open was to be removed: " + path);
+        Invariant.hold(!openFiles.containsKey(file), "a file that is open was to be removed: " + path);
         // Avoid a directory scan if possible: for a snapshot's hundreds of parts it takes a second.
         boolean isFull = Files.exists(file);
         if (isFull && mayReuse && used.keep(file)) {
@@ -294,13 +287,8 @@ public final class FileDisk implements Disk, Closeable {
 
     private SegmentFile filled(Path file, long bytes) throws IOException {
         Path filling = FileNames.filling(file, bytes);
-        PageChannel channel =
-                channels.of(bytes)
-                        .open(
-                                filling,
-                                StandardOpenOption.CREATE_NEW,
-                                StandardOpenOption.READ,
-                                StandardOpenOption.WRITE);
+        PageChannel channel = channels.of(bytes)
+                .open(filling, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
         SegmentFile made = segment(channel, new ZeroFill.Extent(0, bytes), filling, file);
         try {
             long first = Math.min(FIRST_PART_BYTES / openFiles.size(), bytes);
@@ -322,8 +310,7 @@ public final class FileDisk implements Disk, Closeable {
         if (!Files.exists(path)) {
             throw new NoSuchFileException(file.toString());
         }
-        PageChannel channel =
-                channels.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        PageChannel channel = channels.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             SegmentFile opened = recovered(file, path, channel);
             fillBehind(opened);
@@ -349,8 +336,7 @@ public final class FileDisk implements Disk, Closeable {
         return segment(channel, extent, found, file);
     }
 
-    private SegmentFile segment(
-            PageChannel channel, ZeroFill.Extent extent, Path path, Path fullPath) {
+    private SegmentFile segment(PageChannel channel, ZeroFill.Extent extent, Path path, Path fullPath) {
         return new SegmentFile(channel, extent, path, fullPath, () -> openFiles.remove(fullPath));
     }
 

@@ -29,15 +29,13 @@ final class FileDraft implements DiskDraft {
     }
 
     /** Starts a file; {@code bytes} is only a size hint. */
-    static FileDraft begin(Path file, PageChannels channels, UsedFiles used, long bytes)
-            throws IOException {
+    static FileDraft begin(Path file, PageChannels channels, UsedFiles used, long bytes) throws IOException {
         Path temporary = FileNames.temporary(file);
         Directories.make(file.getParent());
         if (bytes < UsedFiles.LARGE_BYTES || !used.moveTo(temporary)) {
             Files.deleteIfExists(temporary);
         }
-        PageChannel channel =
-                channels.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        PageChannel channel = channels.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         return new FileDraft(file, temporary, channel, stepBytes(bytes));
     }
 

@@ -42,8 +42,7 @@ public final class FileSum {
         try {
             MessageDigest sofar = (MessageDigest) sha256.clone();
             HexFormat hex = HexFormat.of();
-            return new Value(
-                    bytes, hex.toHexDigits((int) crc.getValue()), hex.formatHex(sofar.digest()));
+            return new Value(bytes, hex.toHexDigits((int) crc.getValue()), hex.formatHex(sofar.digest()));
         } catch (CloneNotSupportedException e) {
             throw new IllegalStateException("the platform's SHA-256 can be copied", e);
         }

@@ -41,8 +41,7 @@ public record FileView(Path root) implements ReadableDisk {
 
     @Override
     public ByteBuffer mapped(String path, int bytes) throws IOException {
-        try (FileChannel channel =
-                FileChannels.open(FileNames.file(root, path), StandardOpenOption.READ)) {
+        try (FileChannel channel = FileChannels.open(FileNames.file(root, path), StandardOpenOption.READ)) {
             return channel.map(FileChannel.MapMode.READ_ONLY, 0, bytes);
         }
     }

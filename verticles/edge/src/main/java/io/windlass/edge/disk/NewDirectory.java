@@ -93,11 +93,7 @@ public final class NewDirectory implements CopyTarget, Closeable {
 
     /** Passes over what a new file system or an interrupted restore has, and empty directories. */
     private static void refuseFiles(Path place) throws IOException {
-        Set<Path> allowed =
-                Set.of(
-                        FileNames.lock(place),
-                        FileNames.restore(place),
-                        place.resolve("lost+found"));
+        Set<Path> allowed = Set.of(FileNames.lock(place), FileNames.restore(place), place.resolve("lost+found"));
         for (Path entry : entries(place)) {
             if (!allowed.contains(entry)
                     && !(Files.isDirectory(entry) && entries(entry).isEmpty())) {
@@ -118,10 +114,7 @@ public final class NewDirectory implements CopyTarget, Closeable {
             finishFile();
             Path file = FileNames.file(temporary, path);
             Directories.make(file.getParent());
-            open =
-                    Optional.of(
-                            FileChannels.open(
-                                    file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+            open = Optional.of(FileChannels.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
             openPath = path;
         }
         sums.computeIfAbsent(path, name -> new FileSum()).add(content.duplicate());

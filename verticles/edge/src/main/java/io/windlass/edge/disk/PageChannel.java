@@ -166,9 +166,7 @@ final class PageChannel implements Closeable {
 
     /** Writes a partial page, padded with zeros to the end of the page or file. */
     private void writeWithZeros(ByteBuffer source, long at) throws IOException {
-        long end =
-                Math.min(
-                        WholePages.next(at + source.remaining()), sizeFor(at + source.remaining()));
+        long end = Math.min(WholePages.next(at + source.remaining()), sizeFor(at + source.remaining()));
         page.clear().limit((int) (end - at)).put(source);
         while (page.hasRemaining()) {
             page.put((byte) 0);

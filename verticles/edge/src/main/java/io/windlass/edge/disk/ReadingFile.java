@@ -28,13 +28,11 @@ final class ReadingFile implements DiskReader {
 
     /** Opens a file under its final name or its preallocation name. */
     static ReadingFile open(Path file) throws IOException {
-        return underItsName(
-                file,
-                path -> {
-                    FileChannel channel = FileChannels.open(path, StandardOpenOption.READ);
-                    long bytes = FileNames.wantedBytes(path).orElse(channel.size());
-                    return new ReadingFile(file, channel, bytes);
-                });
+        return underItsName(file, path -> {
+            FileChannel channel = FileChannels.open(path, StandardOpenOption.READ);
+            long bytes = FileNames.wantedBytes(path).orElse(channel.size());
+            return new ReadingFile(file, channel, bytes);
+        });
     }
 
     @Override
@@ -75,8 +73,7 @@ final class ReadingFile implements DiskReader {
      * full.
      */
     private static <T> T underItsName(Path file, Opening<T> opening) throws IOException {
-        Optional<Path> filling =
-                Files.exists(file) ? Optional.empty() : FileNames.findFilling(file);
+        Optional<Path> filling = Files.exists(file) ? Optional.empty() : FileNames.findFilling(file);
         if (filling.isEmpty()) {
             return opening.run(file);
         }

@@ -25,12 +25,7 @@ final class SegmentFile implements DiskFile {
      * Wraps an open channel. The file is at {@code path} now and moves to {@code fullPath} once it
      * is fully preallocated; the two are equal if it already is.
      */
-    SegmentFile(
-            PageChannel channel,
-            ZeroFill.Extent extent,
-            Path path,
-            Path fullPath,
-            Runnable whenClosed) {
+    SegmentFile(PageChannel channel, ZeroFill.Extent extent, Path path, Path fullPath, Runnable whenClosed) {
         this.channel = channel;
         this.bytes = extent.bytes();
         this.path = path;
@@ -57,12 +52,11 @@ final class SegmentFile implements DiskFile {
     public void write(long offset, ByteBuffer source) throws IOException {
         long end = offset + source.remaining();
         Invariant.hold(offset >= 0 && end <= bytes, "a write outside of its file");
-        latch.run(
-                () -> {
-                    fill.use(end);
-                    fill.upTo(end);
-                    channel.write(source, offset);
-                });
+        latch.run(() -> {
+            fill.use(end);
+            fill.upTo(end);
+            channel.write(source, offset);
+        });
     }
 
     @Override

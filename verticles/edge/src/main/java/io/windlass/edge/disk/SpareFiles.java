@@ -60,9 +60,7 @@ final class SpareFiles implements Closeable {
     synchronized void prepare(long bytes) {
         try {
             for (int have = readyOf(bytes).size() + comingOf(bytes); have < READY; have++) {
-                fill(
-                        FileNames.filling(directory.resolve(Long.toString(nextNumber++)), bytes),
-                        bytes);
+                fill(FileNames.filling(directory.resolve(Long.toString(nextNumber++)), bytes), bytes);
             }
         } catch (IOException e) {
             LOG.warn("no spare file of {} bytes", bytes, e);
@@ -89,8 +87,7 @@ final class SpareFiles implements Closeable {
     }
 
     private void fill(Path spare, long bytes) throws IOException {
-        PageChannel channel =
-                channels.open(spare, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        PageChannel channel = channels.open(spare, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         coming.put(spare, new Coming(channel, bytes));
         channel.force(true);
         ZeroFill.Extent extent = ZeroFill.Extent.after(channel.size(), bytes);
@@ -137,7 +134,8 @@ final class SpareFiles implements Closeable {
     }
 
     private int comingOf(long bytes) {
-        return (int) coming.values().stream().filter(file -> file.bytes() == bytes).count();
+        return (int)
+                coming.values().stream().filter(file -> file.bytes() == bytes).count();
     }
 
     private static long number(Path spare) {

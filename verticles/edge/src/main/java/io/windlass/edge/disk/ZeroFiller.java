@@ -110,7 +110,8 @@ final class ZeroFiller implements Closeable {
     }
 
     private void fillOneStep(ZeroFill fill) {
-        long needed = Math.max(1, spares.size() + files.stream().filter(ZeroFill::isShort).count());
+        long needed = Math.max(
+                1, spares.size() + files.stream().filter(ZeroFill::isShort).count());
         long next = System.nanoTime() + nanosPerStep / (needed * needed);
         lock.unlock();
         boolean more;

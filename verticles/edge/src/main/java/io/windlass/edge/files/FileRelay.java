@@ -49,15 +49,10 @@ public final class FileRelay {
     public static Future<Void> start(Vertx vertx, PeerFiles files, Path data) {
         FileRelay relay = new FileRelay(files);
         return vertx.createHttpServer(
-                        new HttpServerOptions()
-                                .setHttp2ClearTextEnabled(false)
-                                .setIdleTimeout(IDLE_SECONDS))
+                        new HttpServerOptions().setHttp2ClearTextEnabled(false).setIdleTimeout(IDLE_SECONDS))
                 .requestHandler(relay::handle)
                 .listen(0, HOST)
-                .compose(
-                        server ->
-                                vertx.executeBlocking(
-                                        () -> relay.announce(data, server.actualPort())))
+                .compose(server -> vertx.executeBlocking(() -> relay.announce(data, server.actualPort())))
                 .mapEmpty();
     }
 
@@ -68,11 +63,8 @@ public final class FileRelay {
 
     private Path announce(Path data, int port) throws IOException {
         withdraw(data);
-        Path file =
-                Files.createFile(
-                        data.resolve(FILE),
-                        PosixFilePermissions.asFileAttribute(
-                                PosixFilePermissions.fromString("rw-------")));
+        Path file = Files.createFile(
+                data.resolve(FILE), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         return Files.writeString(file, port + " " + secret + "\n");
     }
 

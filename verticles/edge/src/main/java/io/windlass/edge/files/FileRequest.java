@@ -34,11 +34,16 @@ record FileRequest(int kind, String path, long handle, long offset, int length) 
     static final int READ_BYTES_MAX = 1 << 20;
 
     static FileRequest read(Source source) {
-        return new FileRequest(
-                source.u8(), source.text(), source.u64(), source.u64(), source.u32());
+        return new FileRequest(source.u8(), source.text(), source.u64(), source.u64(), source.u32());
     }
 
     byte[] encode() {
-        return new Sink(128).u8(kind).text(path).u64(handle).u64(offset).u32(length).toBytes();
+        return new Sink(128)
+                .u8(kind)
+                .text(path)
+                .u64(handle)
+                .u64(offset)
+                .u32(length)
+                .toBytes();
     }
 }

@@ -46,8 +46,7 @@ public final class PeerFiles implements FileCalls {
      * @param others supplies the names of the other nodes
      * @param disk the files of {@code local}, with those in the object store
      */
-    public PeerFiles(
-            ReplicaLink link, Supplier<List<String>> others, FileView local, ReadableDisk disk) {
+    public PeerFiles(ReplicaLink link, Supplier<List<String>> others, FileView local, ReadableDisk disk) {
         this.link = link;
         this.others = others;
         this.answers = new FileAnswers(local, disk);
@@ -56,9 +55,7 @@ public final class PeerFiles implements FileCalls {
     /** Begins to answer. */
     public void start() {
         link.open(this::received);
-        var unused =
-                thread.scheduleWithFixedDelay(
-                        this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
+        var unused = thread.scheduleWithFixedDelay(this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
     }
 
     public void stop() {
@@ -104,11 +101,10 @@ public final class PeerFiles implements FileCalls {
             Optional.ofNullable(waiting.get(number))
                     .ifPresent(answer -> answer.complete(source.raw(source.remaining())));
         } else {
-            thread.execute(
-                    () -> {
-                        isIdle = false;
-                        link.send(node, List.of(head(ANSWER, number), answers.answer(source)));
-                    });
+            thread.execute(() -> {
+                isIdle = false;
+                link.send(node, List.of(head(ANSWER, number), answers.answer(source)));
+            });
         }
     }
 

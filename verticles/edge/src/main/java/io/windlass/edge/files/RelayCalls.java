@@ -31,7 +31,8 @@ public final class RelayCalls implements FileCalls {
     /** The calls of the node that runs on {@code data}; empty if it has no peers. */
     public static Optional<FileCalls> of(Path data) throws IOException {
         try {
-            String[] words = Files.readString(data.resolve(FileRelay.FILE)).strip().split(" ", 2);
+            String[] words =
+                    Files.readString(data.resolve(FileRelay.FILE)).strip().split(" ", 2);
             if (words.length < 2 || !words[0].matches("[0-9]{1,5}")) {
                 throw new IOException("the node is starting: try again");
             }
@@ -55,8 +56,11 @@ public final class RelayCalls implements FileCalls {
         http.setRequestProperty("Authorization", secret);
         http.setDoOutput(true);
         try (OutputStream out = http.getOutputStream()) {
-            out.write(
-                    new Sink(256).text(node).u32((int) patience.toMillis()).raw(request).toBytes());
+            out.write(new Sink(256)
+                    .text(node)
+                    .u32((int) patience.toMillis())
+                    .raw(request)
+                    .toBytes());
         }
         if (http.getResponseCode() != HttpURLConnection.HTTP_OK) {
             throw new IOException("node " + node + " does not answer");

@@ -71,16 +71,8 @@ public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
         return switch (answer.u8()) {
             case FileRequest.DONE -> answer;
             case FileRequest.MISSING ->
-                    throw new NoSuchFileException(
-                            request.path(), null, "node " + node + " lacks it");
-            default ->
-                    throw new IOException(
-                            "node "
-                                    + node
-                                    + " cannot read "
-                                    + request.path()
-                                    + ": "
-                                    + answer.text());
+                throw new NoSuchFileException(request.path(), null, "node " + node + " lacks it");
+            default -> throw new IOException("node " + node + " cannot read " + request.path() + ": " + answer.text());
         };
     }
 
@@ -95,16 +87,14 @@ public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
         }
     }
 
-    private record OpenFile(RemoteDisk disk, String path, long handle, long bytes)
-            implements DiskReader {
+    private record OpenFile(RemoteDisk disk, String path, long handle, long bytes) implements DiskReader {
         @Override
         public int read(long offset, ByteBuffer target) throws IOException {
             long at = offset;
             boolean isEnd = false;
             while (target.hasRemaining() && !isEnd) {
                 int length = Math.min(target.remaining(), FileRequest.READ_BYTES_MAX);
-                Source piece =
-                        disk.ask(new FileRequest(FileRequest.READ, path, handle, at, length));
+                Source piece = disk.ask(new FileRequest(FileRequest.READ, path, handle, at, length));
                 isEnd = piece.remaining() < length;
                 at += piece.remaining();
                 target.put(piece.raw(piece.remaining()));

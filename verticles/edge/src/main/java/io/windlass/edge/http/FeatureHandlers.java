@@ -37,10 +37,7 @@ record FeatureHandlers(
             handlers.add(endpoint.method().name(), endpoint.path(), handler(feature, endpoint));
         }
         for (Page<S> page : feature.pages()) {
-            handlers.add(
-                    page.method().name(),
-                    page.path(),
-                    PageHandler.of(feature, page, service, shared));
+            handlers.add(page.method().name(), page.path(), PageHandler.of(feature, page, service, shared));
         }
     }
 

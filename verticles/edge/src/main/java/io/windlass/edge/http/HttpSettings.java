@@ -50,21 +50,20 @@ public record HttpSettings(
     }
 
     HttpServerOptions options() {
-        HttpServerOptions options =
-                new HttpServerOptions()
-                        .setAlpnVersions(List.of(HttpVersion.HTTP_1_1))
-                        .setHttp2ClearTextEnabled(false)
-                        .setMaxHeaderSize(sizes.header())
-                        .setMaxInitialLineLength(sizes.line())
-                        .setMaxChunkSize(CHUNK_BYTES_MAX)
-                        .setTcpNoDelay(true)
-                        .setHandle100ContinueAutomatically(false)
-                        // A frame beyond its limit ends the connection without a close code.
-                        .setMaxWebSocketFrameSize(FRAMES_TO_MESSAGE * stream.messageBytes())
-                        .setMaxWebSocketMessageSize(stream.messageBytes())
-                        .setPerFrameWebSocketCompressionSupported(false)
-                        .setPerMessageWebSocketCompressionSupported(false)
-                        .setWebSocketClosingTimeout(CLOSING_SECONDS);
+        HttpServerOptions options = new HttpServerOptions()
+                .setAlpnVersions(List.of(HttpVersion.HTTP_1_1))
+                .setHttp2ClearTextEnabled(false)
+                .setMaxHeaderSize(sizes.header())
+                .setMaxInitialLineLength(sizes.line())
+                .setMaxChunkSize(CHUNK_BYTES_MAX)
+                .setTcpNoDelay(true)
+                .setHandle100ContinueAutomatically(false)
+                // A frame beyond its limit ends the connection without a close code.
+                .setMaxWebSocketFrameSize(FRAMES_TO_MESSAGE * stream.messageBytes())
+                .setMaxWebSocketMessageSize(stream.messageBytes())
+                .setPerFrameWebSocketCompressionSupported(false)
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setWebSocketClosingTimeout(CLOSING_SECONDS);
         tls.ifPresent(files -> files.secure(options));
         options.setUseAlpn(false)
                 .setSslHandshakeTimeout(times.header().toMillis())

@@ -51,56 +51,40 @@ public final class HttpVerticle extends VerticleBase {
      * @param shared state shared by all HTTP servers of the node
      */
     public HttpVerticle(
-            HttpSettings settings,
-            List<Feature<?>> features,
-            Service service,
-            NodeStatus status,
-            SharedHttp shared) {
+            HttpSettings settings, List<Feature<?>> features, Service service, NodeStatus status, SharedHttp shared) {
         this.settings = settings;
         this.features = List.copyOf(features);
         this.service = service;
         this.status = status;
         this.shared = shared;
-        this.connections =
-                new Connections(
-                        shared.connections(), settings.sizes(), settings.times(), shared.callers());
-        this.conversations =
-                new Conversations(service, shared, connections, settings.stream().messageBytes());
+        this.connections = new Connections(shared.connections(), settings.sizes(), settings.times(), shared.callers());
+        this.conversations = new Conversations(
+                service, shared, connections, settings.stream().messageBytes());
     }
 
     @Override
     public Future<?> start() {
         int body = settings.sizes().body();
         FeatureHandlers ofFeatures =
-                new FeatureHandlers(
-                        service, shared, connections, conversations, new HeavyWork(vertx), body);
+                new FeatureHandlers(service, shared, connections, conversations, new HeavyWork(vertx), body);
         features.forEach(feature -> ofFeatures.add(feature, handlers));
-        RequestRouter router =
-                new RequestRouter(vertx, handlers, shared, service, settings.origins());
+        RequestRouter router = new RequestRouter(vertx, handlers, shared, service, settings.origins());
         new NodePages(vertx, status, shared, features).addTo(router, connections);
         new DocsPages(vertx, status, features, shared.more()).addTo(router);
-        router.add(
-                "GET",
-                "/v1/stream",
-                new StreamHandler(handlers, shared.callers(), settings.stream(), connections));
-        shared.more()
-                .forEach(one -> router.add(one.path().method(), one.path().path(), one.handler()));
+        router.add("GET", "/v1/stream", new StreamHandler(handlers, shared.callers(), settings.stream(), connections));
+        shared.more().forEach(one -> router.add(one.path().method(), one.path().path(), one.handler()));
         vertx.setPeriodic(connections.lookMillis(), turn -> connections.look(System.nanoTime()));
         return vertx.createHttpServer(settings.options())
                 .connectionHandler(connections::opened)
-                .requestHandler(
-                        request -> {
-                            long startNanos = System.nanoTime();
-                            connections.asked(request, startNanos);
-                            router.serve(request, startNanos);
-                        })
+                .requestHandler(request -> {
+                    long startNanos = System.nanoTime();
+                    connections.asked(request, startNanos);
+                    router.serve(request, startNanos);
+                })
                 .invalidRequestHandler(router::refuseUnreadable)
                 .listen(settings.socket())
-                .compose(
-                        listening ->
-                                Certificates.show(
-                                                vertx, settings.tls(), listening::updateSSLOptions)
-                                        .map(listening))
+                .compose(listening -> Certificates.show(vertx, settings.tls(), listening::updateSSLOptions)
+                        .map(listening))
                 .onSuccess(this::listens);
     }
 

@@ -12,8 +12,7 @@ import java.nio.ByteOrder;
  * @param hasBackslash whether some byte may be a backslash; false is certain
  */
 record ByteScan(boolean isAscii, boolean hasBackslash) {
-    private static final VarHandle WORDS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGHEST = ONES << 7;
     private static final long BACKSLASHES = ONES * '\\';

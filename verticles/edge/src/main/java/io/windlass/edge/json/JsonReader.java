@@ -36,22 +36,20 @@ public final class JsonReader {
     private static final int NUMBER_CHARS_MAX = 64;
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
-    private static final JsonFactory JSON =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(DEPTH_MAX)
-                                    .maxStringLength(TEXT_CHARS_MAX)
-                                    .maxNameLength(NAME_CHARS_MAX)
-                                    .maxNumberLength(NUMBER_CHARS_MAX)
-                                    .build())
-                    // Untrusted names must not fill the JVM's string pool.
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    // Always decode as UTF-8.
-                    .disable(JsonFactory.Feature.CHARSET_DETECTION)
-                    // Parse errors are sent to the client.
-                    .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-                    .build();
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(DEPTH_MAX)
+                    .maxStringLength(TEXT_CHARS_MAX)
+                    .maxNameLength(NAME_CHARS_MAX)
+                    .maxNumberLength(NUMBER_CHARS_MAX)
+                    .build())
+            // Untrusted names must not fill the JVM's string pool.
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            // Always decode as UTF-8.
+            .disable(JsonFactory.Feature.CHARSET_DETECTION)
+            // Parse errors are sent to the client.
+            .disable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
+            .build();
 
     private JsonReader() {}
 
@@ -117,9 +115,7 @@ public final class JsonReader {
 
     private static int markBytes(byte[] bytes) {
         int length = BYTE_ORDER_MARK.length;
-        boolean isMarked =
-                bytes.length >= length
-                        && Arrays.equals(bytes, 0, length, BYTE_ORDER_MARK, 0, length);
+        boolean isMarked = bytes.length >= length && Arrays.equals(bytes, 0, length, BYTE_ORDER_MARK, 0, length);
         return isMarked ? length : 0;
     }
 

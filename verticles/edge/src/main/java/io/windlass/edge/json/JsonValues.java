@@ -81,8 +81,7 @@ public final class JsonValues {
 
         /** Takes {@code names} in the order in which most clients send them. */
         public Names(String... names) {
-            this.names =
-                    Stream.of(names).map(SerializedString::new).toArray(SerializedString[]::new);
+            this.names = Stream.of(names).map(SerializedString::new).toArray(SerializedString[]::new);
         }
 
         private int find(String name) {
@@ -124,11 +123,7 @@ public final class JsonValues {
      */
     public boolean text(ItemTexts texts, int field) throws IOException {
         return parser.currentToken() == JsonToken.VALUE_STRING
-                && texts.set(
-                        field,
-                        parser.getTextCharacters(),
-                        parser.getTextOffset(),
-                        parser.getTextLength());
+                && texts.set(field, parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
     }
 
     /** Advances to the next array element; returns false at the end of the array. */

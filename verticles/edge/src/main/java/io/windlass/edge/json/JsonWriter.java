@@ -24,13 +24,12 @@ import java.util.function.Function;
 public final class JsonWriter implements DocumentWriter {
     private static final int USUAL_BYTES = 512;
 
-    private static final JsonFactory JSON =
-            new JsonFactoryBuilder()
-                    // Callers separate documents with line feeds themselves.
-                    .rootValueSeparator((String) null)
-                    // Write supplementary characters as UTF-8, not as two escapes.
-                    .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
-                    .build();
+    private static final JsonFactory JSON = new JsonFactoryBuilder()
+            // Callers separate documents with line feeds themselves.
+            .rootValueSeparator((String) null)
+            // Write supplementary characters as UTF-8, not as two escapes.
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .build();
 
     private final JsonGenerator json;
 
@@ -70,10 +69,7 @@ public final class JsonWriter implements DocumentWriter {
      * @param after the text that follows each document
      */
     public static void writeAll(
-            Buffer bytes,
-            List<? extends Document> documents,
-            Function<Document, String> before,
-            String after) {
+            Buffer bytes, List<? extends Document> documents, Function<Document, String> before, String after) {
         try (JsonGenerator json = generator(bytes)) {
             JsonWriter writer = new JsonWriter(json);
             for (Document document : documents) {
@@ -108,23 +104,21 @@ public final class JsonWriter implements DocumentWriter {
 
     @Override
     public void decimal(String name, long units, int places) {
-        put(
-                () -> {
-                    json.writeFieldName(name);
-                    json.writeNumber(Decimals.shortest(units, places));
-                });
+        put(() -> {
+            json.writeFieldName(name);
+            json.writeNumber(Decimals.shortest(units, places));
+        });
     }
 
     @Override
     public void decimals(String name, List<Long> units, int places) {
-        put(
-                () -> {
-                    json.writeArrayFieldStart(name);
-                    for (long value : units) {
-                        json.writeNumber(Decimals.shortest(value, places));
-                    }
-                    json.writeEndArray();
-                });
+        put(() -> {
+            json.writeArrayFieldStart(name);
+            for (long value : units) {
+                json.writeNumber(Decimals.shortest(value, places));
+            }
+            json.writeEndArray();
+        });
     }
 
     @Override
@@ -139,35 +133,32 @@ public final class JsonWriter implements DocumentWriter {
 
     @Override
     public void object(String name, Document value) {
-        put(
-                () -> {
-                    json.writeFieldName(name);
-                    value(value);
-                });
+        put(() -> {
+            json.writeFieldName(name);
+            value(value);
+        });
     }
 
     @Override
     public void list(String name, List<? extends Document> values) {
-        put(
-                () -> {
-                    json.writeArrayFieldStart(name);
-                    for (Document value : values) {
-                        value(value);
-                    }
-                    json.writeEndArray();
-                });
+        put(() -> {
+            json.writeArrayFieldStart(name);
+            for (Document value : values) {
+                value(value);
+            }
+            json.writeEndArray();
+        });
     }
 
     @Override
     public void texts(String name, List<String> values) {
-        put(
-                () -> {
-                    json.writeArrayFieldStart(name);
-                    for (String value : values) {
-                        json.writeString(value);
-                    }
-                    json.writeEndArray();
-                });
+        put(() -> {
+            json.writeArrayFieldStart(name);
+            for (String value : values) {
+                json.writeString(value);
+            }
+            json.writeEndArray();
+        });
     }
 
     private void value(Document document) throws IOException {

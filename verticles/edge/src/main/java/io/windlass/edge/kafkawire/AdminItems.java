@@ -33,8 +33,7 @@ record AdminItems<T>(WireCall call, List<T> items, Function<T, String> name, boo
      * @param then takes the errors in the order of the items
      */
     <S> void run(Desk<S> desk, Function<T, Plan<S>> plan, Consumer<List<ApiError>> then) {
-        Map<String, Long> uses =
-                items.stream().collect(Collectors.groupingBy(name, Collectors.counting()));
+        Map<String, Long> uses = items.stream().collect(Collectors.groupingBy(name, Collectors.counting()));
         List<ApiError> errors = new ArrayList<>(Collections.nCopies(items.size(), ApiError.NONE));
         Map<Integer, Plan<S>> plans = new TreeMap<>();
         for (int i = 0; i < items.size(); i++) {
@@ -45,18 +44,15 @@ record AdminItems<T>(WireCall call, List<T> items, Function<T, String> name, boo
                 errors.set(i, ApiError.fromThrowable(refused));
             }
         }
-        desk.runAll(
-                List.copyOf(plans.values()),
-                replies -> {
-                    Iterator<Reply> next = replies.iterator();
-                    plans.keySet()
-                            .forEach(i -> errors.set(i, WireErrors.ofAdmin(next.next().answer())));
-                    List<String> recorded =
-                            isDry
-                                    ? List.of()
-                                    : plans.keySet().stream().map(items::get).map(name).toList();
-                    call.record(recorded, replies, () -> then.accept(errors));
-                });
+        desk.runAll(List.copyOf(plans.values()), replies -> {
+            Iterator<Reply> next = replies.iterator();
+            plans.keySet()
+                    .forEach(i -> errors.set(i, WireErrors.ofAdmin(next.next().answer())));
+            List<String> recorded = isDry
+                    ? List.of()
+                    : plans.keySet().stream().map(items::get).map(name).toList();
+            call.record(recorded, replies, () -> then.accept(errors));
+        });
     }
 
     private void check(String named, Map<String, Long> uses) {

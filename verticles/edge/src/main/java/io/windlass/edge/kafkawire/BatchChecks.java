@@ -27,8 +27,7 @@ final class BatchChecks {
     private WorkerExecutor workers;
 
     static boolean isCompressed(ByteBuffer batch) {
-        return batch.remaining() > CODEC_AT
-                && (batch.get(batch.position() + CODEC_AT) & CODEC_BITS) != 0;
+        return batch.remaining() > CODEC_AT && (batch.get(batch.position() + CODEC_AT) & CODEC_BITS) != 0;
     }
 
     /** Runs the checks in order; completes on this event loop with their results. */
@@ -42,14 +41,13 @@ final class BatchChecks {
         workers()
                 .executeBlocking(() -> turn(left, results), false)
                 .onFailure(done::fail)
-                .onSuccess(
-                        isLeft -> {
-                            if (isLeft) {
-                                runOn(left, results, done);
-                            } else {
-                                done.complete(results);
-                            }
-                        });
+                .onSuccess(isLeft -> {
+                    if (isLeft) {
+                        runOn(left, results, done);
+                    } else {
+                        done.complete(results);
+                    }
+                });
     }
 
     private static <T> boolean turn(Iterator<Supplier<T>> left, List<T> results) {
@@ -63,12 +61,8 @@ final class BatchChecks {
     /** Vert.x closes the pool with the verticle of this event loop. */
     private WorkerExecutor workers() {
         if (workers == null) {
-            int count =
-                    Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_WORKER);
-            workers =
-                    Vertx.currentContext()
-                            .owner()
-                            .createSharedWorkerExecutor("windlass-batches", count);
+            int count = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_WORKER);
+            workers = Vertx.currentContext().owner().createSharedWorkerExecutor("windlass-batches", count);
         }
         return workers;
     }

@@ -46,18 +46,18 @@ final class ClusterApis<S> {
 
     private void metadata(WireCall call) {
         MetadataRequestData asked = call.data(MetadataRequestData.class);
-        boolean isAll = asked.topics() == null || (call.version() == 0 && asked.topics().isEmpty());
+        boolean isAll =
+                asked.topics() == null || (call.version() == 0 && asked.topics().isEmpty());
         if (!isAll && asked.topics().stream().anyMatch(ClusterApis::isById)) {
             findById(call, asked.topics());
             return;
         }
-        List<String> names =
-                isAll
-                        ? List.of()
-                        : asked.topics().stream()
-                                .map(MetadataRequestData.MetadataRequestTopic::name)
-                                .distinct()
-                                .toList();
+        List<String> names = isAll
+                ? List.of()
+                : asked.topics().stream()
+                        .map(MetadataRequestData.MetadataRequestTopic::name)
+                        .distinct()
+                        .toList();
         if (!isAll && names.isEmpty()) {
             call.answer(metadata(call, List.of(), Set.of()));
             return;
@@ -73,110 +73,79 @@ final class ClusterApis<S> {
     /** As in Kafka, a request with ids has no names. */
     private void findById(WireCall call, List<MetadataRequestData.MetadataRequestTopic> asked) {
         Told<TopicCatalog.TopicState> found = new Told<>();
-        Runnable answer =
-                () -> {
-                    Set<Uuid> ids =
-                            asked.stream()
-                                    .map(one -> one.topicId())
-                                    .collect(Collectors.toCollection(LinkedHashSet::new));
-                    List<TopicCatalog.TopicState> shown = new ArrayList<>();
-                    for (TopicCatalog.TopicState topic : found.all()) {
-                        if (WireAccess.maySee(call.principal(), topic.name())
-                                && ids.remove(TopicApis.id(topic))) {
-                            shown.add(topic);
-                        }
-                    }
-                    MetadataResponseData data = metadata(call, shown, Set.of());
-                    for (Uuid id : ids) {
-                        data.topics()
-                                .add(
-                                        new MetadataResponseTopic()
-                                                .setName(call.version() >= 12 ? null : "")
-                                                .setTopicId(id)
-                                                .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
-                    }
-                    call.answer(data);
-                };
-        desk.run(
-                desk.broker().topics(call.tenant(), List.of(), found),
-                reply -> call.ifAccepted(reply, answer));
+        Runnable answer = () -> {
+            Set<Uuid> ids =
+                    asked.stream().map(one -> one.topicId()).collect(Collectors.toCollection(LinkedHashSet::new));
+            List<TopicCatalog.TopicState> shown = new ArrayList<>();
+            for (TopicCatalog.TopicState topic : found.all()) {
+                if (WireAccess.maySee(call.principal(), topic.name()) && ids.remove(TopicApis.id(topic))) {
+                    shown.add(topic);
+                }
+            }
+            MetadataResponseData data = metadata(call, shown, Set.of());
+            for (Uuid id : ids) {
+                data.topics()
+                        .add(new MetadataResponseTopic()
+                                .setName(call.version() >= 12 ? null : "")
+                                .setTopicId(id)
+                                .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
+            }
+            call.answer(data);
+        };
+        desk.run(desk.broker().topics(call.tenant(), List.of(), found), reply -> call.ifAccepted(reply, answer));
     }
 
     private void find(WireCall call, List<String> names, boolean makes) {
         Told<TopicCatalog.TopicState> found = new Told<>();
-        desk.run(
-                desk.broker().topics(call.tenant(), names, found),
-                reply -> {
-                    Set<String> missing = new LinkedHashSet<>(names);
-                    List<TopicCatalog.TopicState> shown =
-                            found.all().stream()
-                                    .filter(
-                                            topic ->
-                                                    WireAccess.maySee(
-                                                            call.principal(), topic.name()))
-                                    .toList();
-                    shown.forEach(topic -> missing.remove(topic.name()));
-                    List<String> made =
-                            missing.stream()
-                                    .filter(
-                                            name ->
-                                                    makes
-                                                            && TopicApis.isName(name)
-                                                            && call.principal()
-                                                                    .may(
-                                                                            WireAccess.QUEUE,
-                                                                            Scope.OPERATE,
-                                                                            name))
-                                    .toList();
-                    if (!reply.isAccepted()) {
-                        // Clients retry after an answer without brokers. They would treat a topic
-                        // that is missing from an ordinary answer as deleted.
-                        call.attempt(() -> call.answer(new MetadataResponseData()));
-                    } else if (!made.isEmpty()) {
-                        call.attempt(() -> make(call, names, made));
-                    } else {
-                        call.attempt(() -> call.answer(metadata(call, shown, missing)));
-                    }
-                });
+        desk.run(desk.broker().topics(call.tenant(), names, found), reply -> {
+            Set<String> missing = new LinkedHashSet<>(names);
+            List<TopicCatalog.TopicState> shown = found.all().stream()
+                    .filter(topic -> WireAccess.maySee(call.principal(), topic.name()))
+                    .toList();
+            shown.forEach(topic -> missing.remove(topic.name()));
+            List<String> made = missing.stream()
+                    .filter(name -> makes
+                            && TopicApis.isName(name)
+                            && call.principal().may(WireAccess.QUEUE, Scope.OPERATE, name))
+                    .toList();
+            if (!reply.isAccepted()) {
+                // Clients retry after an answer without brokers. They would treat a topic
+                // that is missing from an ordinary answer as deleted.
+                call.attempt(() -> call.answer(new MetadataResponseData()));
+            } else if (!made.isEmpty()) {
+                call.attempt(() -> make(call, names, made));
+            } else {
+                call.attempt(() -> call.answer(metadata(call, shown, missing)));
+            }
+        });
     }
 
     /** Creates the topics that a client writes to, as Kafka's automatic creation does. */
     private void make(WireCall call, List<String> names, List<String> missing) {
         desk.runAll(
                 missing.stream()
-                        .map(
-                                name ->
-                                        new TopicCatalog.Change(
-                                                name,
-                                                TopicCatalog.Mode.PUT,
-                                                Optional.empty(),
-                                                List.of()))
+                        .map(name -> new TopicCatalog.Change(name, TopicCatalog.Mode.PUT, Optional.empty(), List.of()))
                         .map(change -> desk.broker().change(call.tenant(), change, false))
                         .toList(),
                 replies -> call.record(missing, replies, () -> find(call, names, false)));
     }
 
-    private MetadataResponseData metadata(
-            WireCall call, List<TopicCatalog.TopicState> found, Set<String> missing) {
+    private MetadataResponseData metadata(WireCall call, List<TopicCatalog.TopicState> found, Set<String> missing) {
         MetadataResponseData.MetadataResponseBrokerCollection brokers =
                 new MetadataResponseData.MetadataResponseBrokerCollection();
         WireNodes.Reachable there = nodes(call);
         there.all()
-                .forEach(
-                        node ->
-                                brokers.add(
-                                        new MetadataResponseData.MetadataResponseBroker()
-                                                .setNodeId(node.number())
-                                                .setHost(node.address().host())
-                                                .setPort(node.address().port())));
+                .forEach(node -> brokers.add(new MetadataResponseData.MetadataResponseBroker()
+                        .setNodeId(node.number())
+                        .setHost(node.address().host())
+                        .setPort(node.address().port())));
         MetadataResponseData.MetadataResponseTopicCollection topics =
                 new MetadataResponseData.MetadataResponseTopicCollection();
         found.forEach(topic -> topics.add(topic(call, topic, there)));
         for (String name : missing) {
-            Errors absent =
-                    WireAccess.maySee(call.principal(), name)
-                            ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                            : Errors.TOPIC_AUTHORIZATION_FAILED;
+            Errors absent = WireAccess.maySee(call.principal(), name)
+                    ? Errors.UNKNOWN_TOPIC_OR_PARTITION
+                    : Errors.TOPIC_AUTHORIZATION_FAILED;
             Errors error = TopicApis.isName(name) ? absent : Errors.INVALID_TOPIC_EXCEPTION;
             topics.add(new MetadataResponseTopic().setName(name).setErrorCode(error.code()));
         }
@@ -187,23 +156,17 @@ final class ClusterApis<S> {
                 .setTopics(topics);
     }
 
-    private MetadataResponseTopic topic(
-            WireCall call, TopicCatalog.TopicState topic, WireNodes.Reachable there) {
+    private MetadataResponseTopic topic(WireCall call, TopicCatalog.TopicState topic, WireNodes.Reachable there) {
         List<MetadataResponsePartition> partitions = new ArrayList<>();
         for (int partition = 0; partition < topic.partitions(); partition++) {
             WireNodes.Log log =
-                    there.log(
-                            desk.broker()
-                                    .route(
-                                            call.tenant(),
-                                            new Broker.NamedPartition(topic.name(), partition)));
-            partitions.add(
-                    new MetadataResponsePartition()
-                            .setPartitionIndex(partition)
-                            .setLeaderId(log.leader().number())
-                            .setLeaderEpoch(0)
-                            .setReplicaNodes(log.replicas())
-                            .setIsrNodes(log.live()));
+                    there.log(desk.broker().route(call.tenant(), new Broker.NamedPartition(topic.name(), partition)));
+            partitions.add(new MetadataResponsePartition()
+                    .setPartitionIndex(partition)
+                    .setLeaderId(log.leader().number())
+                    .setLeaderEpoch(0)
+                    .setReplicaNodes(log.replicas())
+                    .setIsrNodes(log.live()));
         }
         return new MetadataResponseTopic()
                 .setName(topic.name())
@@ -214,20 +177,17 @@ final class ClusterApis<S> {
     /** A group and a transactional id of the same name have the same coordinator. */
     private void coordinator(WireCall call) {
         WireNodes.Reachable there = nodes(call);
-        List<FindCoordinatorResponseData.Coordinator> all =
-                RequestNames.groups(call)
-                        .map(
-                                key -> {
-                                    WireNodes.Node leader =
-                                            there.log(desk.broker().route(call.tenant(), key))
-                                                    .leader();
-                                    return new FindCoordinatorResponseData.Coordinator()
-                                            .setKey(key)
-                                            .setNodeId(leader.number())
-                                            .setHost(leader.address().host())
-                                            .setPort(leader.address().port());
-                                })
-                        .toList();
+        List<FindCoordinatorResponseData.Coordinator> all = RequestNames.groups(call)
+                .map(key -> {
+                    WireNodes.Node leader =
+                            there.log(desk.broker().route(call.tenant(), key)).leader();
+                    return new FindCoordinatorResponseData.Coordinator()
+                            .setKey(key)
+                            .setNodeId(leader.number())
+                            .setHost(leader.address().host())
+                            .setPort(leader.address().port());
+                })
+                .toList();
         FindCoordinatorResponseData answer = new FindCoordinatorResponseData();
         call.answer(
                 call.version() >= 4
@@ -242,17 +202,13 @@ final class ClusterApis<S> {
                 new DescribeClusterResponseData.DescribeClusterBrokerCollection();
         WireNodes.Reachable there = nodes(call);
         there.all()
-                .forEach(
-                        node ->
-                                brokers.add(
-                                        new DescribeClusterResponseData.DescribeClusterBroker()
-                                                .setBrokerId(node.number())
-                                                .setHost(node.address().host())
-                                                .setPort(node.address().port())));
-        call.answer(
-                new DescribeClusterResponseData()
-                        .setClusterId(nodes.clusterId())
-                        .setControllerId(there.controller().number())
-                        .setBrokers(brokers));
+                .forEach(node -> brokers.add(new DescribeClusterResponseData.DescribeClusterBroker()
+                        .setBrokerId(node.number())
+                        .setHost(node.address().host())
+                        .setPort(node.address().port())));
+        call.answer(new DescribeClusterResponseData()
+                .setClusterId(nodes.clusterId())
+                .setControllerId(there.controller().number())
+                .setBrokers(brokers));
     }
 }

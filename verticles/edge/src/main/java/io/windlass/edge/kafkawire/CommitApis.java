@@ -44,28 +44,21 @@ final class CommitApis<S> {
         for (OffsetCommitRequestData.OffsetCommitRequestTopic topic : asked.topics()) {
             for (OffsetCommitRequestData.OffsetCommitRequestPartition part : topic.partitions()) {
                 String note = part.committedMetadata() == null ? "" : part.committedMetadata();
-                offsets.add(
-                        new Committed(
-                                new Broker.NamedPartition(topic.name(), part.partitionIndex()),
-                                part.committedOffset(),
-                                note));
+                offsets.add(new Committed(
+                        new Broker.NamedPartition(topic.name(), part.partitionIndex()), part.committedOffset(), note));
             }
         }
         Told<ReaderGroups.Refusal> refused = new Told<>();
-        desk.run(
-                desk.broker().commit(member, offsets, refused),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    // Clients expect this error when a non-member commits to a group with members.
-                    Errors known =
-                            error == Errors.NON_EMPTY_GROUP ? Errors.UNKNOWN_MEMBER_ID : error;
-                    call.attempt(() -> call.answer(committed(asked, errors(refused, known))));
-                });
+        desk.run(desk.broker().commit(member, offsets, refused), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            // Clients expect this error when a non-member commits to a group with members.
+            Errors known = error == Errors.NON_EMPTY_GROUP ? Errors.UNKNOWN_MEMBER_ID : error;
+            call.attempt(() -> call.answer(committed(asked, errors(refused, known))));
+        });
     }
 
     /** The error of each partition: its own, or else that of the request. */
-    private static Function<Broker.NamedPartition, Short> errors(
-            Told<ReaderGroups.Refusal> refused, Errors otherwise) {
+    private static Function<Broker.NamedPartition, Short> errors(Told<ReaderGroups.Refusal> refused, Errors otherwise) {
         Map<Broker.NamedPartition, Errors> errors = new HashMap<>();
         refused.all().forEach(one -> errors.put(one.lane(), WireErrors.of(one.code())));
         return lane -> errors.getOrDefault(lane, otherwise).code();
@@ -75,17 +68,13 @@ final class CommitApis<S> {
             OffsetCommitRequestData asked, Function<Broker.NamedPartition, Short> errors) {
         var data = new OffsetCommitResponseData();
         for (var topic : asked.topics()) {
-            var result =
-                    new OffsetCommitResponseData.OffsetCommitResponseTopic().setName(topic.name());
+            var result = new OffsetCommitResponseData.OffsetCommitResponseTopic().setName(topic.name());
             for (var part : topic.partitions()) {
-                short error =
-                        errors.apply(
-                                new Broker.NamedPartition(topic.name(), part.partitionIndex()));
+                short error = errors.apply(new Broker.NamedPartition(topic.name(), part.partitionIndex()));
                 result.partitions()
-                        .add(
-                                new OffsetCommitResponseData.OffsetCommitResponsePartition()
-                                        .setPartitionIndex(part.partitionIndex())
-                                        .setErrorCode(error));
+                        .add(new OffsetCommitResponseData.OffsetCommitResponsePartition()
+                                .setPartitionIndex(part.partitionIndex())
+                                .setErrorCode(error));
             }
             data.topics().add(result);
         }
@@ -98,42 +87,29 @@ final class CommitApis<S> {
         List<Broker.NamedPartition> lanes = new ArrayList<>();
         for (var topic : asked.topics()) {
             topic.partitions()
-                    .forEach(
-                            part ->
-                                    lanes.add(
-                                            new Broker.NamedPartition(
-                                                    topic.name(), part.partitionIndex())));
+                    .forEach(part -> lanes.add(new Broker.NamedPartition(topic.name(), part.partitionIndex())));
         }
         Told<ReaderGroups.Refusal> refused = new Told<>();
-        desk.run(
-                desk.broker().forget(group, lanes, refused),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    call.record(
-                            group.group(),
-                            reply,
-                            () ->
-                                    call.answer(
-                                            deleted(asked, errors(refused, error))
-                                                    .setErrorCode(error.code())));
-                });
+        desk.run(desk.broker().forget(group, lanes, refused), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            call.record(
+                    group.group(),
+                    reply,
+                    () -> call.answer(deleted(asked, errors(refused, error)).setErrorCode(error.code())));
+        });
     }
 
     private static OffsetDeleteResponseData deleted(
             OffsetDeleteRequestData asked, Function<Broker.NamedPartition, Short> errors) {
         var data = new OffsetDeleteResponseData();
         for (var topic : asked.topics()) {
-            var result =
-                    new OffsetDeleteResponseData.OffsetDeleteResponseTopic().setName(topic.name());
+            var result = new OffsetDeleteResponseData.OffsetDeleteResponseTopic().setName(topic.name());
             for (var part : topic.partitions()) {
-                short error =
-                        errors.apply(
-                                new Broker.NamedPartition(topic.name(), part.partitionIndex()));
+                short error = errors.apply(new Broker.NamedPartition(topic.name(), part.partitionIndex()));
                 result.partitions()
-                        .add(
-                                new OffsetDeleteResponseData.OffsetDeleteResponsePartition()
-                                        .setPartitionIndex(part.partitionIndex())
-                                        .setErrorCode(error));
+                        .add(new OffsetDeleteResponseData.OffsetDeleteResponsePartition()
+                                .setPartitionIndex(part.partitionIndex())
+                                .setErrorCode(error));
             }
             data.topics().add(result);
         }
@@ -146,14 +122,8 @@ final class CommitApis<S> {
         List<Broker.NamedPartition> lanes = new ArrayList<>();
         if (asked.topics() != null) {
             asked.topics()
-                    .forEach(
-                            topic ->
-                                    topic.partitionIndexes()
-                                            .forEach(
-                                                    part ->
-                                                            lanes.add(
-                                                                    new Broker.NamedPartition(
-                                                                            topic.name(), part))));
+                    .forEach(topic -> topic.partitionIndexes()
+                            .forEach(part -> lanes.add(new Broker.NamedPartition(topic.name(), part))));
             if (lanes.isEmpty()) {
                 call.answer(new OffsetFetchResponseData());
                 return;
@@ -166,15 +136,13 @@ final class CommitApis<S> {
         Told<Broker.NamedPartition> unstable = new Told<>();
         desk.run(
                 desk.broker().transactions().unstable(group, lanes, unstable),
-                reply ->
-                        call.attempt(
-                                () -> {
-                                    if (reply.isAccepted()) {
-                                        fetch(call, group, lanes, unstable.all());
-                                    } else {
-                                        call.refuse(WireErrors.ofGroup(reply.answer()));
-                                    }
-                                }));
+                reply -> call.attempt(() -> {
+                    if (reply.isAccepted()) {
+                        fetch(call, group, lanes, unstable.all());
+                    } else {
+                        call.refuse(WireErrors.ofGroup(reply.answer()));
+                    }
+                }));
     }
 
     /**
@@ -182,52 +150,36 @@ final class CommitApis<S> {
      * are there.
      */
     private void fetch(
-            WireCall call,
-            GroupId group,
-            List<Broker.NamedPartition> lanes,
-            List<Broker.NamedPartition> unstable) {
+            WireCall call, GroupId group, List<Broker.NamedPartition> lanes, List<Broker.NamedPartition> unstable) {
         Told<Committed> found = new Told<>();
-        desk.run(
-                desk.broker().committed(group, lanes, found),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    call.attempt(
-                            () -> {
-                                if (error == Errors.NONE) {
-                                    call.answer(
-                                            new OffsetFetchResponseData()
-                                                    .setTopics(fetched(found.all(), unstable)));
-                                } else {
-                                    // The first version has no top-level error field.
-                                    call.refuse(error);
-                                }
-                            });
-                });
+        desk.run(desk.broker().committed(group, lanes, found), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            call.attempt(() -> {
+                if (error == Errors.NONE) {
+                    call.answer(new OffsetFetchResponseData().setTopics(fetched(found.all(), unstable)));
+                } else {
+                    // The first version has no top-level error field.
+                    call.refuse(error);
+                }
+            });
+        });
     }
 
     private static List<OffsetFetchResponseData.OffsetFetchResponseTopic> fetched(
             List<Committed> found, List<Broker.NamedPartition> unstable) {
-        Map<String, List<OffsetFetchResponseData.OffsetFetchResponsePartition>> topics =
-                new LinkedHashMap<>();
+        Map<String, List<OffsetFetchResponseData.OffsetFetchResponsePartition>> topics = new LinkedHashMap<>();
         for (Committed one : found) {
             topics.computeIfAbsent(one.lane().topic(), none -> new ArrayList<>())
-                    .add(
-                            new OffsetFetchResponseData.OffsetFetchResponsePartition()
-                                    .setPartitionIndex(one.lane().partition())
-                                    .setErrorCode(
-                                            unstable.contains(one.lane())
-                                                    ? Errors.UNSTABLE_OFFSET_COMMIT.code()
-                                                    : 0)
-                                    .setCommittedOffset(
-                                            unstable.contains(one.lane()) ? -1 : one.offset())
-                                    .setMetadata(one.note()));
+                    .add(new OffsetFetchResponseData.OffsetFetchResponsePartition()
+                            .setPartitionIndex(one.lane().partition())
+                            .setErrorCode(unstable.contains(one.lane()) ? Errors.UNSTABLE_OFFSET_COMMIT.code() : 0)
+                            .setCommittedOffset(unstable.contains(one.lane()) ? -1 : one.offset())
+                            .setMetadata(one.note()));
         }
         return topics.entrySet().stream()
-                .map(
-                        topic ->
-                                new OffsetFetchResponseData.OffsetFetchResponseTopic()
-                                        .setName(topic.getKey())
-                                        .setPartitions(topic.getValue()))
+                .map(topic -> new OffsetFetchResponseData.OffsetFetchResponseTopic()
+                        .setName(topic.getKey())
+                        .setPartitions(topic.getValue()))
                 .toList();
     }
 }

@@ -38,21 +38,17 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
 
     private void describe(WireCall call) {
         var asked = call.data(DescribeConfigsRequestData.class);
-        List<String> names =
-                asked.resources().stream()
-                        .filter(one -> one.resourceType() == ConfigResource.Type.TOPIC.id())
-                        .map(one -> one.resourceName())
-                        .toList();
+        List<String> names = asked.resources().stream()
+                .filter(one -> one.resourceType() == ConfigResource.Type.TOPIC.id())
+                .map(one -> one.resourceName())
+                .toList();
         desk.withTopics(
                 call,
                 names,
-                topics ->
-                        call.answer(
-                                new DescribeConfigsResponseData()
-                                        .setResults(
-                                                asked.resources().stream()
-                                                        .map(one -> described(call, one, topics))
-                                                        .toList())));
+                topics -> call.answer(new DescribeConfigsResponseData()
+                        .setResults(asked.resources().stream()
+                                .map(one -> described(call, one, topics))
+                                .toList())));
     }
 
     private DescribeConfigsResponseData.DescribeConfigsResult described(
@@ -60,18 +56,14 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
             DescribeConfigsRequestData.DescribeConfigsResource resource,
             Map<String, TopicCatalog.TopicState> topics) {
         String name = resource.resourceName();
-        var result =
-                new DescribeConfigsResponseData.DescribeConfigsResult()
-                        .setResourceType(resource.resourceType())
-                        .setResourceName(name);
+        var result = new DescribeConfigsResponseData.DescribeConfigsResult()
+                .setResourceType(resource.resourceType())
+                .setResourceName(name);
         List<ShownConfig> all = List.of();
         if (resource.resourceType() == ConfigResource.Type.TOPIC.id()) {
             boolean isAllowed = WireAccess.maySee(call.principal(), name);
             if (!isAllowed || !topics.containsKey(name)) {
-                Errors error =
-                        isAllowed
-                                ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                                : Errors.TOPIC_AUTHORIZATION_FAILED;
+                Errors error = isAllowed ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TOPIC_AUTHORIZATION_FAILED;
                 return result.setErrorCode(error.code()).setErrorMessage(error.message());
             }
             all = ShownConfig.ofTopic(desk.broker(), topics.get(name));
@@ -79,53 +71,36 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
             all = ShownConfig.ofBroker(desk.broker(), name, Replication.of(nodes, call));
         }
         List<String> wanted = resource.configurationKeys();
-        return result.setConfigs(
-                all.stream()
-                        .filter(
-                                one ->
-                                        wanted == null
-                                                || wanted.isEmpty()
-                                                || wanted.contains(one.setting().name()))
-                        .map(
-                                one ->
-                                        one.described(
-                                                call.data(DescribeConfigsRequestData.class),
-                                                call.version()))
-                        .toList());
+        return result.setConfigs(all.stream()
+                .filter(one -> wanted == null
+                        || wanted.isEmpty()
+                        || wanted.contains(one.setting().name()))
+                .map(one -> one.described(call.data(DescribeConfigsRequestData.class), call.version()))
+                .toList());
     }
 
     /** As in Kafka, the settings that this request leaves out get their defaults. */
     private void replace(WireCall call) {
         var asked = call.data(AlterConfigsRequestData.class);
-        List<Resource> resources =
-                asked.resources().stream()
-                        .map(
-                                one ->
-                                        new Resource(
-                                                one.resourceType(),
-                                                one.resourceName(),
-                                                () ->
-                                                        one.configs().stream()
-                                                                .map(ConfigApis::value)
-                                                                .toList()))
-                        .toList();
+        List<Resource> resources = asked.resources().stream()
+                .map(one -> new Resource(
+                        one.resourceType(),
+                        one.resourceName(),
+                        () -> one.configs().stream().map(ConfigApis::value).toList()))
+                .toList();
         var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
         items.run(
                 desk,
                 one -> change(items, one, TopicCatalog.Mode.REPLACE),
-                errors ->
-                        call.answer(
-                                new AlterConfigsResponseData()
-                                        .setResponses(
-                                                items.results(errors, ConfigApis::replaced))));
+                errors -> call.answer(
+                        new AlterConfigsResponseData().setResponses(items.results(errors, ConfigApis::replaced))));
     }
 
     private static Edit value(AlterConfigsRequestData.AlterableConfig config) {
         return Edit.of(config.name(), Optional.ofNullable(config.value()));
     }
 
-    private static AlterConfigsResponseData.AlterConfigsResourceResponse replaced(
-            Resource one, ApiError error) {
+    private static AlterConfigsResponseData.AlterConfigsResourceResponse replaced(Resource one, ApiError error) {
         return new AlterConfigsResponseData.AlterConfigsResourceResponse()
                 .setResourceType(one.type)
                 .setResourceName(one.name)
@@ -135,26 +110,18 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
 
     private void edit(WireCall call) {
         var asked = call.data(IncrementalAlterConfigsRequestData.class);
-        List<Resource> resources =
-                asked.resources().stream()
-                        .map(
-                                one ->
-                                        new Resource(
-                                                one.resourceType(),
-                                                one.resourceName(),
-                                                () ->
-                                                        one.configs().stream()
-                                                                .map(ConfigApis::edit)
-                                                                .toList()))
-                        .toList();
+        List<Resource> resources = asked.resources().stream()
+                .map(one -> new Resource(
+                        one.resourceType(),
+                        one.resourceName(),
+                        () -> one.configs().stream().map(ConfigApis::edit).toList()))
+                .toList();
         var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
         items.run(
                 desk,
                 one -> change(items, one, TopicCatalog.Mode.ALTER),
-                errors ->
-                        call.answer(
-                                new IncrementalAlterConfigsResponseData()
-                                        .setResponses(items.results(errors, ConfigApis::edited))));
+                errors -> call.answer(new IncrementalAlterConfigsResponseData()
+                        .setResponses(items.results(errors, ConfigApis::edited))));
     }
 
     private static Edit edit(IncrementalAlterConfigsRequestData.AlterableConfig config) {
@@ -166,8 +133,7 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
         if (config.value() == null && operation != Operation.DELETE) {
             throw Errors.INVALID_REQUEST.exception(config.name() + " needs a value");
         }
-        return new Edit(
-                config.name(), operation, operation == Operation.DELETE ? "" : config.value());
+        return new Edit(config.name(), operation, operation == Operation.DELETE ? "" : config.value());
     }
 
     private static IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse edited(

@@ -40,22 +40,17 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
         }
         for (int i = 0; i < replies.length; i++) {
             int index = i;
-            run(
-                    plans.get(i),
-                    reply -> {
-                        replies[index] = reply;
-                        if (--open[0] == 0) {
-                            onReplies.accept(List.of(replies));
-                        }
-                    });
+            run(plans.get(i), reply -> {
+                replies[index] = reply;
+                if (--open[0] == 0) {
+                    onReplies.accept(List.of(replies));
+                }
+            });
         }
     }
 
     /** Looks topics up and continues with them by name; a failure refuses the call. */
-    void withTopics(
-            WireCall call,
-            List<String> names,
-            Consumer<Map<String, TopicCatalog.TopicState>> then) {
+    void withTopics(WireCall call, List<String> names, Consumer<Map<String, TopicCatalog.TopicState>> then) {
         if (names.isEmpty()) {
             then.accept(Map.of());
             return;
@@ -63,17 +58,10 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
         Told<TopicCatalog.TopicState> found = new Told<>();
         run(
                 broker.topics(call.tenant(), names.stream().distinct().toList(), found),
-                reply ->
-                        call.ifAccepted(
-                                reply,
-                                () ->
-                                        then.accept(
-                                                found.all().stream()
-                                                        .collect(
-                                                                Collectors.toMap(
-                                                                        TopicCatalog.TopicState
-                                                                                ::name,
-                                                                        one -> one)))));
+                reply -> call.ifAccepted(
+                        reply,
+                        () -> then.accept(found.all().stream()
+                                .collect(Collectors.toMap(TopicCatalog.TopicState::name, one -> one)))));
     }
 
     void submit(Verb.Intent<S> intent, Consumer<Reply> onReply) {
@@ -83,10 +71,7 @@ record Desk<S>(Feature<S> feature, Broker<S> broker, RunService service) {
     /** Reads the newest rows, which must include offsets that the client learned elsewhere. */
     void ask(Verb.Inquiry<S> inquiry, Consumer<Reply> onReply) {
         service.askAll(
-                feature,
-                List.of(Read.good(inquiry)),
-                Freshness.NEWEST,
-                replies -> onReply.accept(replies.get(0)));
+                feature, List.of(Read.good(inquiry)), Freshness.NEWEST, replies -> onReply.accept(replies.get(0)));
     }
 
     void run(Plan<S> plan, Consumer<Reply> onReply) {

@@ -18,11 +18,7 @@ final class EmptyApis {
     static List<WireApi> all() {
         return List.of(
                 WireApi.of(
-                        ApiKeys.DESCRIBE_ACLS,
-                        0,
-                        3,
-                        Scope.READ,
-                        call -> call.answer(new DescribeAclsResponseData())),
+                        ApiKeys.DESCRIBE_ACLS, 0, 3, Scope.READ, call -> call.answer(new DescribeAclsResponseData())),
                 WireApi.of(ApiKeys.CREATE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
                 WireApi.of(ApiKeys.DELETE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
                 WireApi.of(
@@ -40,7 +36,6 @@ final class EmptyApis {
     }
 
     private static void refuseAcls(WireCall call) {
-        throw Errors.SECURITY_DISABLED.exception(
-                "there are no ACLs: give the client an API key with grants");
+        throw Errors.SECURITY_DISABLED.exception("there are no ACLs: give the client an API key with grants");
     }
 }

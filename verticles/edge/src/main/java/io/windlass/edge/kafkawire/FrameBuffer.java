@@ -62,8 +62,7 @@ final class FrameBuffer {
 
     private static int checked(int size) throws BrokenException {
         if (size < 0 || size > BYTES_MAX) {
-            throw new BrokenException(
-                    "a request of " + size + " bytes, at most " + BYTES_MAX + " are possible");
+            throw new BrokenException("a request of " + size + " bytes, at most " + BYTES_MAX + " are possible");
         }
         return size;
     }

@@ -39,9 +39,7 @@ final class GroupApis<S> {
     /** The name of a group as a client sends it, if it is a valid group name. */
     static String name(String name) {
         boolean isName =
-                name != null
-                        && !name.isEmpty()
-                        && name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
+                name != null && !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
         if (!isName) {
             throw new InvalidGroupIdException("a group has a name of 1 to 256 bytes");
         }
@@ -49,41 +47,36 @@ final class GroupApis<S> {
     }
 
     private void describe(WireCall call) {
-        List<String> names =
-                call.data(DescribeGroupsRequestData.class).groups().stream().distinct().toList();
+        List<String> names = call.data(DescribeGroupsRequestData.class).groups().stream()
+                .distinct()
+                .toList();
         Told<GroupState> found = new Told<>();
         if (names.isEmpty()) {
             call.answer(new DescribeGroupsResponseData());
             return;
         }
-        desk.run(
-                desk.broker().groups(call.tenant(), names, found),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    call.attempt(
-                            () -> {
-                                if (error == Errors.NONE) {
-                                    call.answer(described(names, found.all()));
-                                } else {
-                                    call.refuse(error);
-                                }
-                            });
-                });
+        desk.run(desk.broker().groups(call.tenant(), names, found), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            call.attempt(() -> {
+                if (error == Errors.NONE) {
+                    call.answer(described(names, found.all()));
+                } else {
+                    call.refuse(error);
+                }
+            });
+        });
     }
 
-    private static DescribeGroupsResponseData described(
-            List<String> names, List<GroupState> found) {
+    private static DescribeGroupsResponseData described(List<String> names, List<GroupState> found) {
         return new DescribeGroupsResponseData()
                 .setGroups(names.stream().map(name -> described(name, found)).toList());
     }
 
-    private static DescribeGroupsResponseData.DescribedGroup described(
-            String name, List<GroupState> found) {
-        GroupState group =
-                found.stream()
-                        .filter(one -> one.name().equals(name))
-                        .findFirst()
-                        .orElseGet(() -> ReaderGroups.missing(name));
+    private static DescribeGroupsResponseData.DescribedGroup described(String name, List<GroupState> found) {
+        GroupState group = found.stream()
+                .filter(one -> one.name().equals(name))
+                .findFirst()
+                .orElseGet(() -> ReaderGroups.missing(name));
         return new DescribeGroupsResponseData.DescribedGroup()
                 .setGroupId(name)
                 .setGroupState(group.phase())
@@ -92,8 +85,7 @@ final class GroupApis<S> {
                 .setMembers(group.members().stream().map(GroupApis::described).toList());
     }
 
-    private static DescribeGroupsResponseData.DescribedGroupMember described(
-            ReaderGroups.MemberState member) {
+    private static DescribeGroupsResponseData.DescribedGroupMember described(ReaderGroups.MemberState member) {
         return new DescribeGroupsResponseData.DescribedGroupMember()
                 .setMemberId(member.id())
                 .setGroupInstanceId(ReaderGroups.instance(member.id()).orElse(null))
@@ -106,25 +98,15 @@ final class GroupApis<S> {
         Told<GroupState> found = new Told<>();
         desk.run(
                 desk.broker().groups(call.tenant(), List.of(), found),
-                reply ->
-                        call.attempt(
-                                () ->
-                                        call.answer(
-                                                new ListGroupsResponseData()
-                                                        .setErrorCode(
-                                                                WireErrors.ofGroup(reply.answer())
-                                                                        .code())
-                                                        .setGroups(listed(call, found.all())))));
+                reply -> call.attempt(() -> call.answer(new ListGroupsResponseData()
+                        .setErrorCode(WireErrors.ofGroup(reply.answer()).code())
+                        .setGroups(listed(call, found.all())))));
     }
 
-    private static List<ListGroupsResponseData.ListedGroup> listed(
-            WireCall call, List<GroupState> groups) {
+    private static List<ListGroupsResponseData.ListedGroup> listed(WireCall call, List<GroupState> groups) {
         var asked = call.data(ListGroupsRequestData.class);
         return groups.stream()
-                .filter(
-                        group ->
-                                allows(asked.statesFilter(), group.phase())
-                                        && allows(asked.typesFilter(), TYPE))
+                .filter(group -> allows(asked.statesFilter(), group.phase()) && allows(asked.typesFilter(), TYPE))
                 .filter(group -> call.principal().may(WireAccess.QUEUE, Scope.READ, group.name()))
                 .map(GroupApis::listed)
                 .toList();
@@ -150,26 +132,18 @@ final class GroupApis<S> {
 
     /** Deletes the named groups one after another. */
     private void delete(
-            WireCall call,
-            List<String> names,
-            DeleteGroupsResponseData.DeletableGroupResultCollection results) {
+            WireCall call, List<String> names, DeleteGroupsResponseData.DeletableGroupResultCollection results) {
         if (names.isEmpty()) {
             call.answer(new DeleteGroupsResponseData().setResults(results));
             return;
         }
         String name = names.get(0);
-        desk.run(
-                desk.broker().removeGroup(new GroupId(call.tenant(), name)),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    results.add(
-                            new DeleteGroupsResponseData.DeletableGroupResult()
-                                    .setGroupId(name)
-                                    .setErrorCode(error.code()));
-                    call.record(
-                            name,
-                            reply,
-                            () -> delete(call, names.subList(1, names.size()), results));
-                });
+        desk.run(desk.broker().removeGroup(new GroupId(call.tenant(), name)), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            results.add(new DeleteGroupsResponseData.DeletableGroupResult()
+                    .setGroupId(name)
+                    .setErrorCode(error.code()));
+            call.record(name, reply, () -> delete(call, names.subList(1, names.size()), results));
+        });
     }
 }

@@ -41,8 +41,7 @@ final class MemberApis<S> {
                 WireApi.of(ApiKeys.JOIN_GROUP, 0, 9, Scope.READ, this::join),
                 WireApi.of(ApiKeys.SYNC_GROUP, 0, 5, Scope.READ, this::sync),
                 WireApi.of(ApiKeys.HEARTBEAT, 0, 4, Scope.READ, this::beat),
-                WireApi.of(
-                        ApiKeys.LEAVE_GROUP, 0, 5, Scope.READ, new MemberLeaving<>(desk)::leave));
+                WireApi.of(ApiKeys.LEAVE_GROUP, 0, 5, Scope.READ, new MemberLeaving<>(desk)::leave));
     }
 
     private void join(WireCall call) {
@@ -55,35 +54,26 @@ final class MemberApis<S> {
         MemberId member = new MemberId(group, id, -1);
         int wanted = call.version() == 0 ? asked.sessionTimeoutMs() : asked.rebalanceTimeoutMs();
         int rebalance = Math.min(wanted, REBALANCE_MILLIS_MAX);
-        ReaderGroups.Joining joining =
-                new ReaderGroups.Joining(
-                        member,
-                        isNew,
-                        named,
-                        Math.max(1, Math.min(asked.sessionTimeoutMs(), SESSION_MILLIS_MAX)),
-                        Math.max(1, rebalance),
-                        asked.protocolType().isEmpty()
-                                ? ReaderGroups.CONSUMER
-                                : asked.protocolType(),
-                        asked.protocols().stream()
-                                .map(
-                                        one ->
-                                                new ReaderGroups.Protocol(
-                                                        one.name(),
-                                                        ByteBuffer.wrap(one.metadata())))
-                                .toList());
+        ReaderGroups.Joining joining = new ReaderGroups.Joining(
+                member,
+                isNew,
+                named,
+                Math.max(1, Math.min(asked.sessionTimeoutMs(), SESSION_MILLIS_MAX)),
+                Math.max(1, rebalance),
+                asked.protocolType().isEmpty() ? ReaderGroups.CONSUMER : asked.protocolType(),
+                asked.protocols().stream()
+                        .map(one -> new ReaderGroups.Protocol(one.name(), ByteBuffer.wrap(one.metadata())))
+                        .toList());
         desk.submit(
                 desk.broker().join(joining),
-                reply ->
-                        call.attempt(
-                                () -> {
-                                    Errors error = WireErrors.ofGroup(reply.answer());
-                                    if (error == Errors.NONE) {
-                                        awaitOthers(call, member, rebalance);
-                                    } else {
-                                        refuse(call, id, error);
-                                    }
-                                }));
+                reply -> call.attempt(() -> {
+                    Errors error = WireErrors.ofGroup(reply.answer());
+                    if (error == Errors.NONE) {
+                        awaitOthers(call, member, rebalance);
+                    } else {
+                        refuse(call, id, error);
+                    }
+                }));
     }
 
     private static String newId(String client, String instance) {
@@ -98,12 +88,11 @@ final class MemberApis<S> {
     }
 
     private static void refuse(WireCall call, String member, Errors error) {
-        call.answer(
-                new JoinGroupResponseData()
-                        .setErrorCode(error.code())
-                        .setGenerationId(-1)
-                        .setProtocolName("")
-                        .setMemberId(member));
+        call.answer(new JoinGroupResponseData()
+                .setErrorCode(error.code())
+                .setGenerationId(-1)
+                .setProtocolName("")
+                .setMemberId(member));
     }
 
     private void awaitOthers(WireCall call, MemberId member, int rebalanceMillis) {
@@ -112,17 +101,15 @@ final class MemberApis<S> {
         long waitNanos = (rebalanceMillis + 5_000L) * NANOS_PER_MILLI;
         desk.ask(
                 desk.broker().joined(member, waitNanos, told::add),
-                reply ->
-                        call.attempt(
-                                () -> {
-                                    Errors error = WireErrors.ofGroup(reply.answer());
-                                    if (error == Errors.NONE) {
-                                        GroupState group = told.get(told.size() - 1);
-                                        call.answer(joined(call, member, group));
-                                    } else {
-                                        refuse(call, member.id(), error);
-                                    }
-                                }));
+                reply -> call.attempt(() -> {
+                    Errors error = WireErrors.ofGroup(reply.answer());
+                    if (error == Errors.NONE) {
+                        GroupState group = told.get(told.size() - 1);
+                        call.answer(joined(call, member, group));
+                    } else {
+                        refuse(call, member.id(), error);
+                    }
+                }));
     }
 
     private static JoinGroupResponseData joined(WireCall call, MemberId member, GroupState group) {
@@ -131,18 +118,16 @@ final class MemberApis<S> {
         // and hear of another leader instead.
         boolean isBack = group.leader().equals(member.id()) && group.phase().equals("Stable");
         String leader = isBack && call.version() < 9 ? "former-" + group.leader() : group.leader();
-        List<JoinGroupResponseData.JoinGroupResponseMember> members =
-                leader.equals(member.id())
-                        ? group.members().stream().map(MemberApis::shown).toList()
-                        : List.of();
-        JoinGroupResponseData answer =
-                new JoinGroupResponseData()
-                        .setGenerationId(group.generation())
-                        .setProtocolName(group.protocol())
-                        .setLeader(leader)
-                        .setSkipAssignment(isBack && call.version() >= 9)
-                        .setMemberId(member.id())
-                        .setMembers(members);
+        List<JoinGroupResponseData.JoinGroupResponseMember> members = leader.equals(member.id())
+                ? group.members().stream().map(MemberApis::shown).toList()
+                : List.of();
+        JoinGroupResponseData answer = new JoinGroupResponseData()
+                .setGenerationId(group.generation())
+                .setProtocolName(group.protocol())
+                .setLeader(leader)
+                .setSkipAssignment(isBack && call.version() >= 9)
+                .setMemberId(member.id())
+                .setMembers(members);
         return call.version() >= 7 ? answer.setProtocolType(group.type()) : answer;
     }
 
@@ -164,28 +149,20 @@ final class MemberApis<S> {
         SyncGroupRequestData asked = call.data(SyncGroupRequestData.class);
         GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
         MemberId member = new MemberId(group, asked.memberId(), asked.generationId());
-        List<MemberState> shares =
-                asked.assignments().stream()
-                        .map(
-                                one ->
-                                        new MemberState(
-                                                one.memberId(),
-                                                "",
-                                                ReaderGroups.NOTHING,
-                                                ByteBuffer.wrap(one.assignment())))
-                        .toList();
+        List<MemberState> shares = asked.assignments().stream()
+                .map(one ->
+                        new MemberState(one.memberId(), "", ReaderGroups.NOTHING, ByteBuffer.wrap(one.assignment())))
+                .toList();
         desk.submit(
                 desk.broker().assign(member, shares),
-                reply ->
-                        call.attempt(
-                                () -> {
-                                    Errors error = WireErrors.ofGroup(reply.answer());
-                                    if (error == Errors.NONE) {
-                                        awaitLeader(call, member);
-                                    } else {
-                                        call.answer(synced(error));
-                                    }
-                                }));
+                reply -> call.attempt(() -> {
+                    Errors error = WireErrors.ofGroup(reply.answer());
+                    if (error == Errors.NONE) {
+                        awaitLeader(call, member);
+                    } else {
+                        call.answer(synced(error));
+                    }
+                }));
     }
 
     private static SyncGroupResponseData synced(Errors error) {
@@ -196,42 +173,29 @@ final class MemberApis<S> {
         List<GroupState> told = new ArrayList<>();
         desk.ask(
                 desk.broker().assigned(member, 30_000 * NANOS_PER_MILLI, told::add),
-                reply ->
-                        call.attempt(
-                                () -> {
-                                    Errors error = WireErrors.ofGroup(reply.answer());
-                                    call.answer(
-                                            error == Errors.NONE
-                                                    ? synced(
-                                                            call, member, told.get(told.size() - 1))
-                                                    : synced(error));
-                                }));
+                reply -> call.attempt(() -> {
+                    Errors error = WireErrors.ofGroup(reply.answer());
+                    call.answer(error == Errors.NONE ? synced(call, member, told.get(told.size() - 1)) : synced(error));
+                }));
     }
 
     private static SyncGroupResponseData synced(WireCall call, MemberId member, GroupState group) {
         if (group.generation() != member.generation() || !group.phase().equals("Stable")) {
             return synced(Errors.REBALANCE_IN_PROGRESS);
         }
-        SyncGroupResponseData answer =
-                new SyncGroupResponseData()
-                        .setAssignment(
-                                ReaderGroups.member(group, member.id())
-                                        .map(one -> bytes(one.assignment()))
-                                        .orElse(new byte[0]));
-        return call.version() >= 5
-                ? answer.setProtocolType(group.type()).setProtocolName(group.protocol())
-                : answer;
+        SyncGroupResponseData answer = new SyncGroupResponseData()
+                .setAssignment(ReaderGroups.member(group, member.id())
+                        .map(one -> bytes(one.assignment()))
+                        .orElse(new byte[0]));
+        return call.version() >= 5 ? answer.setProtocolType(group.type()).setProtocolName(group.protocol()) : answer;
     }
 
     private void beat(WireCall call) {
         HeartbeatRequestData asked = call.data(HeartbeatRequestData.class);
         GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        desk.submit(
-                desk.broker().beat(new MemberId(group, asked.memberId(), asked.generationId())),
-                reply -> {
-                    short error = WireErrors.ofGroup(reply.answer()).code();
-                    call.attempt(
-                            () -> call.answer(new HeartbeatResponseData().setErrorCode(error)));
-                });
+        desk.submit(desk.broker().beat(new MemberId(group, asked.memberId(), asked.generationId())), reply -> {
+            short error = WireErrors.ofGroup(reply.answer()).code();
+            call.attempt(() -> call.answer(new HeartbeatResponseData().setErrorCode(error)));
+        });
     }
 }

@@ -25,32 +25,23 @@ record MemberLeaving<S>(Desk<S> desk) {
             return;
         }
         Told<ReaderGroups.GroupState> found = new Told<>();
-        desk.run(
-                desk.broker().groups(group.tenant(), List.of(group.group()), found),
-                reply -> {
-                    if (reply.isAccepted()) {
-                        List<String> ids =
-                                found.all().stream()
-                                        .flatMap(one -> one.members().stream())
-                                        .map(ReaderGroups.MemberState::id)
-                                        .toList();
-                        call.attempt(() -> leave(call, group, asked.members(), ids));
-                    } else {
-                        answer(call, WireErrors.ofGroup(reply.answer()), List.of());
-                    }
-                });
+        desk.run(desk.broker().groups(group.tenant(), List.of(group.group()), found), reply -> {
+            if (reply.isAccepted()) {
+                List<String> ids = found.all().stream()
+                        .flatMap(one -> one.members().stream())
+                        .map(ReaderGroups.MemberState::id)
+                        .toList();
+                call.attempt(() -> leave(call, group, asked.members(), ids));
+            } else {
+                answer(call, WireErrors.ofGroup(reply.answer()), List.of());
+            }
+        });
     }
 
     private void leave(
-            WireCall call,
-            GroupId group,
-            List<LeaveGroupRequestData.MemberIdentity> asked,
-            List<String> ids) {
+            WireCall call, GroupId group, List<LeaveGroupRequestData.MemberIdentity> asked, List<String> ids) {
         Map<String, String> byInstance = new HashMap<>();
-        ids.forEach(
-                id ->
-                        ReaderGroups.instance(id)
-                                .ifPresent(instance -> byInstance.put(instance, id)));
+        ids.forEach(id -> ReaderGroups.instance(id).ifPresent(instance -> byInstance.put(instance, id)));
         Set<String> gone = new LinkedHashSet<>();
         List<MemberResponse> results = new ArrayList<>();
         for (var one : asked) {
@@ -62,26 +53,20 @@ record MemberLeaving<S>(Desk<S> desk) {
             } else {
                 error = holder.isEmpty() ? Errors.UNKNOWN_MEMBER_ID : Errors.FENCED_INSTANCE_ID;
             }
-            results.add(
-                    new MemberResponse()
-                            .setMemberId(one.memberId())
-                            .setGroupInstanceId(one.groupInstanceId())
-                            .setErrorCode(error.code()));
+            results.add(new MemberResponse()
+                    .setMemberId(one.memberId())
+                    .setGroupInstanceId(one.groupInstanceId())
+                    .setErrorCode(error.code()));
         }
-        desk.submit(
-                desk.broker().leave(group, List.copyOf(gone)),
-                reply -> {
-                    Errors error = WireErrors.ofGroup(reply.answer());
-                    answer(call, error == Errors.UNKNOWN_MEMBER_ID ? Errors.NONE : error, results);
-                });
+        desk.submit(desk.broker().leave(group, List.copyOf(gone)), reply -> {
+            Errors error = WireErrors.ofGroup(reply.answer());
+            answer(call, error == Errors.UNKNOWN_MEMBER_ID ? Errors.NONE : error, results);
+        });
     }
 
     private static void answer(WireCall call, Errors error, List<MemberResponse> members) {
-        call.attempt(
-                () ->
-                        call.answer(
-                                new LeaveGroupResponseData()
-                                        .setErrorCode(error.code())
-                                        .setMembers(error == Errors.NONE ? members : List.of())));
+        call.attempt(() -> call.answer(new LeaveGroupResponseData()
+                .setErrorCode(error.code())
+                .setMembers(error == Errors.NONE ? members : List.of())));
     }
 }

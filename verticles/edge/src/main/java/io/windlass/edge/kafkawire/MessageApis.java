@@ -48,17 +48,13 @@ final class MessageApis<S> {
             for (var topic : call.data(ProduceRequestData.class).topicData()) {
                 for (var part : topic.partitionData()) {
                     batches.add(append(call, topic.name(), part));
-                    isCompressed |=
-                            part.records() instanceof MemoryRecords records
-                                    && BatchChecks.isCompressed(records.buffer());
+                    isCompressed |= part.records() instanceof MemoryRecords records
+                            && BatchChecks.isCompressed(records.buffer());
                 }
             }
         }
         if (isCompressed) {
-            checks.run(batches)
-                    .onComplete(
-                            checked ->
-                                    WireCall.attempt(calls, () -> submit(calls, results(checked))));
+            checks.run(batches).onComplete(checked -> WireCall.attempt(calls, () -> submit(calls, results(checked))));
         } else {
             submit(calls, batches.stream().map(Supplier::get).toList());
         }
@@ -72,12 +68,10 @@ final class MessageApis<S> {
     }
 
     private void submit(List<WireCall> calls, List<Read<Verb.Intent<S>>> intents) {
-        desk.submitAll(
-                intents,
-                replies -> {
-                    Iterator<Reply> next = replies.iterator();
-                    calls.forEach(call -> call.attempt(() -> answer(call, next)));
-                });
+        desk.submitAll(intents, replies -> {
+            Iterator<Reply> next = replies.iterator();
+            calls.forEach(call -> call.attempt(() -> answer(call, next)));
+        });
     }
 
     private static void answer(WireCall call, Iterator<Reply> replies) {
@@ -110,18 +104,16 @@ final class MessageApis<S> {
             List<ProduceResponseData.PartitionProduceResponse> parts = new ArrayList<>();
             for (ProduceRequestData.PartitionProduceData part : topic.partitionData()) {
                 Reply reply = replies.next();
-                parts.add(
-                        new ProduceResponseData.PartitionProduceResponse()
-                                .setIndex(part.index())
-                                .setErrorCode(WireErrors.of(reply.answer()).code())
-                                .setBaseOffset(AnswerNumbers.of(reply.answer(), "offset"))
-                                .setLogAppendTimeMs(AnswerNumbers.of(reply.answer(), "append_time"))
-                                .setLogStartOffset(0));
+                parts.add(new ProduceResponseData.PartitionProduceResponse()
+                        .setIndex(part.index())
+                        .setErrorCode(WireErrors.of(reply.answer()).code())
+                        .setBaseOffset(AnswerNumbers.of(reply.answer(), "offset"))
+                        .setLogAppendTimeMs(AnswerNumbers.of(reply.answer(), "append_time"))
+                        .setLogStartOffset(0));
             }
-            topics.add(
-                    new ProduceResponseData.TopicProduceResponse()
-                            .setName(topic.name())
-                            .setPartitionResponses(parts));
+            topics.add(new ProduceResponseData.TopicProduceResponse()
+                    .setName(topic.name())
+                    .setPartitionResponses(parts));
         }
         return new ProduceResponseData().setResponses(topics);
     }
@@ -131,21 +123,19 @@ final class MessageApis<S> {
         List<Broker.Wanted> wanted = new ArrayList<>();
         for (FetchRequestData.FetchTopic topic : asked.topics()) {
             for (FetchRequestData.FetchPartition part : topic.partitions()) {
-                wanted.add(
-                        new Broker.Wanted(
-                                new Broker.NamedPartition(topic.topic(), part.partition()),
-                                part.fetchOffset(),
-                                part.partitionMaxBytes()));
+                wanted.add(new Broker.Wanted(
+                        new Broker.NamedPartition(topic.topic(), part.partition()),
+                        part.fetchOffset(),
+                        part.partitionMaxBytes()));
             }
         }
         long waitMillis = Math.max(0, Math.min(asked.maxWaitMs(), WAIT_MILLIS_MAX));
         FetchWait wait = call.session().fetchWait();
-        Broker.FetchLimits limits =
-                new Broker.FetchLimits(
-                        asked.minBytes(),
-                        Math.min(asked.maxBytes(), BYTES_MAX),
-                        wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()),
-                        asked.isolationLevel() != 0);
+        Broker.FetchLimits limits = new Broker.FetchLimits(
+                asked.minBytes(),
+                Math.min(asked.maxBytes(), BYTES_MAX),
+                wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()),
+                asked.isolationLevel() != 0);
         Told<Broker.Found> found = new Told<>();
         desk.run(
                 desk.broker().fetch(call.tenant(), wanted, limits, found),
@@ -163,13 +153,11 @@ final class MessageApis<S> {
         Iterator<Broker.Found> next = found.iterator();
         List<FetchResponseData.FetchableTopicResponse> topics = new ArrayList<>();
         for (FetchRequestData.FetchTopic topic : asked.topics()) {
-            topics.add(
-                    new FetchResponseData.FetchableTopicResponse()
-                            .setTopic(topic.topic())
-                            .setPartitions(
-                                    topic.partitions().stream()
-                                            .map(part -> fetched(next.next()))
-                                            .toList()));
+            topics.add(new FetchResponseData.FetchableTopicResponse()
+                    .setTopic(topic.topic())
+                    .setPartitions(topic.partitions().stream()
+                            .map(part -> fetched(next.next()))
+                            .toList()));
         }
         return new FetchResponseData().setResponses(topics);
     }

@@ -36,40 +36,29 @@ final class OffsetApis<S> {
         boolean isOldest = call.version() == 0;
         for (var topic : asked.topics()) {
             for (var part : topic.partitions()) {
-                wanted.add(
-                        wanted(topic.name(), part.partitionIndex(), time(asked, part.timestamp())));
+                wanted.add(wanted(topic.name(), part.partitionIndex(), time(asked, part.timestamp())));
                 if (isOldest) {
                     wanted.add(wanted(topic.name(), part.partitionIndex(), Broker.LATEST));
                 }
             }
         }
-        find(
-                call,
-                wanted,
-                found -> {
-                    var topics =
-                            asked.topics().stream()
-                                    .map(topic -> listed(topic, found, isOldest))
-                                    .toList();
-                    call.answer(new ListOffsetsResponseData().setTopics(topics));
-                });
+        find(call, wanted, found -> {
+            var topics = asked.topics().stream()
+                    .map(topic -> listed(topic, found, isOldest))
+                    .toList();
+            call.answer(new ListOffsetsResponseData().setTopics(topics));
+        });
     }
 
     private static long time(ListOffsetsRequestData asked, long timestamp) {
-        return timestamp == Broker.LATEST && asked.isolationLevel() != 0
-                ? Broker.STABLE
-                : timestamp;
+        return timestamp == Broker.LATEST && asked.isolationLevel() != 0 ? Broker.STABLE : timestamp;
     }
 
     private static Broker.TimedOffset wanted(String topic, int partition, long time) {
-        return new Broker.TimedOffset(
-                new Broker.NamedPartition(topic, partition), time, 0, Optional.empty());
+        return new Broker.TimedOffset(new Broker.NamedPartition(topic, partition), time, 0, Optional.empty());
     }
 
-    private void find(
-            WireCall call,
-            List<Broker.TimedOffset> wanted,
-            Consumer<Iterator<Broker.TimedOffset>> then) {
+    private void find(WireCall call, List<Broker.TimedOffset> wanted, Consumer<Iterator<Broker.TimedOffset>> then) {
         Told<Broker.TimedOffset> found = new Told<>();
         desk.run(
                 desk.broker().offsets(call.tenant(), wanted, found),
@@ -77,9 +66,7 @@ final class OffsetApis<S> {
     }
 
     private static ListOffsetsTopicResponse listed(
-            ListOffsetsRequestData.ListOffsetsTopic topic,
-            Iterator<Broker.TimedOffset> found,
-            boolean isOldest) {
+            ListOffsetsRequestData.ListOffsetsTopic topic, Iterator<Broker.TimedOffset> found, boolean isOldest) {
         var result = new ListOffsetsTopicResponse().setName(topic.name());
         for (var part : topic.partitions()) {
             int partition = part.partitionIndex();
@@ -117,14 +104,7 @@ final class OffsetApis<S> {
         OffsetForLeaderEpochRequestData asked = call.data(OffsetForLeaderEpochRequestData.class);
         List<Broker.TimedOffset> wanted = new ArrayList<>();
         for (OffsetForLeaderTopic topic : asked.topics()) {
-            topic.partitions()
-                    .forEach(
-                            part ->
-                                    wanted.add(
-                                            wanted(
-                                                    topic.topic(),
-                                                    part.partition(),
-                                                    Broker.LATEST)));
+            topic.partitions().forEach(part -> wanted.add(wanted(topic.topic(), part.partition(), Broker.LATEST)));
         }
         find(call, wanted, found -> call.answer(ended(asked, found)));
     }
@@ -136,16 +116,14 @@ final class OffsetApis<S> {
         for (OffsetForLeaderTopic topic : asked.topics()) {
             List<OffsetForLeaderEpochResponseData.EpochEndOffset> ends = new ArrayList<>();
             topic.partitions().forEach(part -> ends.add(end(part.partition(), found.next())));
-            topics.add(
-                    new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
-                            .setTopic(topic.topic())
-                            .setPartitions(ends));
+            topics.add(new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
+                    .setTopic(topic.topic())
+                    .setPartitions(ends));
         }
         return new OffsetForLeaderEpochResponseData().setTopics(topics);
     }
 
-    private static OffsetForLeaderEpochResponseData.EpochEndOffset end(
-            int partition, Broker.TimedOffset found) {
+    private static OffsetForLeaderEpochResponseData.EpochEndOffset end(int partition, Broker.TimedOffset found) {
         return new OffsetForLeaderEpochResponseData.EpochEndOffset()
                 .setPartition(partition)
                 .setErrorCode(WireErrors.of(found.trouble()).code())

@@ -42,11 +42,8 @@ final class PiecedResponse extends ByteBufferAccessor {
         response.addSize(size, cache, version);
         // Kafka's count of bytes that need no copy also has those of plain buffers, which only
         // fetches lack.
-        PiecedResponse out =
-                new PiecedResponse(
-                        response.apiKey() == ApiKeys.FETCH.id
-                                ? size.sizeExcludingZeroCopy()
-                                : size.totalSize());
+        PiecedResponse out = new PiecedResponse(
+                response.apiKey() == ApiKeys.FETCH.id ? size.sizeExcludingZeroCopy() : size.totalSize());
         head.data().write(out, cache, head.headerVersion());
         response.write(out, cache, version);
         out.cut();

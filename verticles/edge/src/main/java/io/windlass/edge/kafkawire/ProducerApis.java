@@ -39,15 +39,12 @@ final class ProducerApis<S> {
 
     private void init(WireCall call) {
         InitProducerIdRequestData asked = call.data(InitProducerIdRequestData.class);
-        Consumer<Reply> answer =
-                reply -> call.attempt(() -> call.answer(initialized(call, reply.answer())));
+        Consumer<Reply> answer = reply -> call.attempt(() -> call.answer(initialized(call, reply.answer())));
         if (asked.transactionalId() == null) {
             desk.submit(desk.broker().numberProducer(call.tenant()), answer);
             return;
         }
-        Transactor asker =
-                Transactors.of(
-                        call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
+        Transactor asker = Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         int timeout = asked.transactionTimeoutMs();
         if (timeout <= 0 || timeout > TransactionCoordinator.TIMEOUT_MILLIS_MAX) {
             call.refuse(Errors.INVALID_TRANSACTION_TIMEOUT);
@@ -70,38 +67,22 @@ final class ProducerApis<S> {
     private void begin(WireCall call) {
         AddOffsetsToTxnRequestData asked = call.data(AddOffsetsToTxnRequestData.class);
         Transactor transactor =
-                Transactors.of(
-                        call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
+                Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         desk.run(
                 desk.broker().transactions().extend(transactor, List.of(), missing -> {}),
-                reply ->
-                        call.attempt(
-                                () ->
-                                        call.answer(
-                                                new AddOffsetsToTxnResponseData()
-                                                        .setErrorCode(
-                                                                Transactors.error(
-                                                                                reply.answer(),
-                                                                                call.version() >= 2)
-                                                                        .code()))));
+                reply -> call.attempt(() -> call.answer(new AddOffsetsToTxnResponseData()
+                        .setErrorCode(Transactors.error(reply.answer(), call.version() >= 2)
+                                .code()))));
     }
 
     private void end(WireCall call) {
         EndTxnRequestData asked = call.data(EndTxnRequestData.class);
         Transactor transactor =
-                Transactors.of(
-                        call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
+                Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         desk.run(
                 desk.broker().transactions().end(transactor, asked.committed()),
-                reply ->
-                        call.attempt(
-                                () ->
-                                        call.answer(
-                                                new EndTxnResponseData()
-                                                        .setErrorCode(
-                                                                Transactors.error(
-                                                                                reply.answer(),
-                                                                                call.version() >= 2)
-                                                                        .code()))));
+                reply -> call.attempt(() -> call.answer(new EndTxnResponseData()
+                        .setErrorCode(Transactors.error(reply.answer(), call.version() >= 2)
+                                .code()))));
     }
 }

@@ -39,17 +39,14 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
     public InputStream open(int codec, ByteBuffer packed) {
         return Compression.of(CompressionType.forId(codec))
                 .build()
-                .wrapForInput(
-                        packed.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING);
+                .wrapForInput(packed.duplicate(), RecordBatch.MAGIC_VALUE_V2, BufferSupplier.NO_CACHING);
     }
 
     @Override
     public OutputStream pack(int codec, OutputStream target) {
         ByteBufferOutputStream packed = new ByteBufferOutputStream(PACKED_BYTES);
         OutputStream records =
-                Compression.of(CompressionType.forId(codec))
-                        .build()
-                        .wrapForOutput(packed, RecordBatch.MAGIC_VALUE_V2);
+                Compression.of(CompressionType.forId(codec)).build().wrapForOutput(packed, RecordBatch.MAGIC_VALUE_V2);
         return new BufferedOutputStream(records) {
             @Override
             public void close() throws IOException {
@@ -69,9 +66,7 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
                         case ZSTD -> ZSTD_BYTES;
                         default -> 0;
                     };
-        } catch (BufferUnderflowException
-                | IndexOutOfBoundsException
-                | IllegalArgumentException broken) {
+        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException broken) {
             throw new IOException("the compressed bytes are cut short", broken);
         }
     }
@@ -90,10 +85,7 @@ public record RecordUnpacker(MemoryPool memory) implements Unpacker {
             if (!isSnappyHead(in)) {
                 length = in.getInt();
                 ByteBuffer block = in.slice(in.position(), length);
-                largest =
-                        Math.max(
-                                largest,
-                                Integer.toUnsignedLong(ByteUtils.readUnsignedVarint(block)));
+                largest = Math.max(largest, Integer.toUnsignedLong(ByteUtils.readUnsignedVarint(block)));
             }
             in.position(in.position() + length);
         }

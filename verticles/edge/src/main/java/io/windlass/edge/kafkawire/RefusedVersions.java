@@ -28,20 +28,15 @@ final class RefusedVersions {
      * @param api null if no version of the request is served
      */
     String refuse(ByteBuffer frame, short number, short version, WireApi api) {
-        String why =
-                "the Kafka client \""
-                        + client(frame)
-                        + "\" sent "
-                        + (ApiKeys.hasId(number) ? ApiKeys.forId(number).name : "request " + number)
-                        + " of version "
-                        + version
-                        + (api == null
-                                ? ", which is not served"
-                                : "; versions "
-                                        + api.oldest()
-                                        + " to "
-                                        + api.newest()
-                                        + " are served");
+        String why = "the Kafka client \""
+                + client(frame)
+                + "\" sent "
+                + (ApiKeys.hasId(number) ? ApiKeys.forId(number).name : "request " + number)
+                + " of version "
+                + version
+                + (api == null
+                        ? ", which is not served"
+                        : "; versions " + api.oldest() + " to " + api.newest() + " are served");
         if (told.size() < LINES_MAX && told.add(why)) {
             LOG.warn("{}", why);
         }
@@ -53,12 +48,7 @@ final class RefusedVersions {
         if (frame.limit() < start) {
             return "";
         }
-        int length =
-                Math.max(
-                        0,
-                        Math.min(
-                                frame.getShort(CLIENT_AT),
-                                Math.min(NAME_BYTES_MAX, frame.limit() - start)));
+        int length = Math.max(0, Math.min(frame.getShort(CLIENT_AT), Math.min(NAME_BYTES_MAX, frame.limit() - start)));
         return StandardCharsets.UTF_8
                 .decode(frame.slice(start, length))
                 .toString()

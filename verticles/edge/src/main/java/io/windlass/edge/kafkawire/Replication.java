@@ -26,18 +26,14 @@ record Replication(WireNodes.Reachable nodes) {
     void checkFactor(int factor) {
         if (factor > replicas() || factor == 0 || factor < -1) {
             throw Errors.INVALID_REPLICATION_FACTOR.exception(
-                    "the replication factor can be at most "
-                            + replicas()
-                            + ", the replicas of the queue's logs");
+                    "the replication factor can be at most " + replicas() + ", the replicas of the queue's logs");
         }
     }
 
     void checkAssignment(List<Integer> brokers) {
         if (!nodes.logs().stream().allMatch(log -> log.replicas().containsAll(brokers))) {
             throw Errors.INVALID_REPLICA_ASSIGNMENT.exception(
-                    "the brokers "
-                            + brokers
-                            + " do not have all logs of the queue: assign no replicas");
+                    "the brokers " + brokers + " do not have all logs of the queue: assign no replicas");
         }
     }
 
@@ -47,11 +43,10 @@ record Replication(WireNodes.Reachable nodes) {
             if (edit.name().equals(TopicCatalog.MIN_IN_SYNC)
                     && value.matches("\\+?[0-9]{1,18}")
                     && Long.parseLong(value) > majority()) {
-                throw Errors.INVALID_CONFIG.exception(
-                        edit.name()
-                                + " can be at most "
-                                + majority()
-                                + ": a message is acknowledged when most replicas have it");
+                throw Errors.INVALID_CONFIG.exception(edit.name()
+                        + " can be at most "
+                        + majority()
+                        + ": a message is acknowledged when most replicas have it");
             }
         }
     }

@@ -26,26 +26,20 @@ final class RequestNames {
 
     static Stream<String> topics(WireCall call) {
         return switch (call.key()) {
-            case FETCH ->
-                    call.data(FetchRequestData.class).topics().stream().map(one -> one.topic());
+            case FETCH -> call.data(FetchRequestData.class).topics().stream().map(one -> one.topic());
             case TXN_OFFSET_COMMIT ->
-                    call.data(TxnOffsetCommitRequestData.class).topics().stream()
-                            .map(one -> one.name());
+                call.data(TxnOffsetCommitRequestData.class).topics().stream().map(one -> one.name());
             case LIST_OFFSETS ->
-                    call.data(ListOffsetsRequestData.class).topics().stream()
-                            .map(one -> one.name());
+                call.data(ListOffsetsRequestData.class).topics().stream().map(one -> one.name());
             case OFFSET_FOR_LEADER_EPOCH ->
-                    call.data(OffsetForLeaderEpochRequestData.class).topics().stream()
-                            .map(one -> one.topic());
+                call.data(OffsetForLeaderEpochRequestData.class).topics().stream()
+                        .map(one -> one.topic());
             case OFFSET_COMMIT ->
-                    call.data(OffsetCommitRequestData.class).topics().stream()
-                            .map(one -> one.name());
+                call.data(OffsetCommitRequestData.class).topics().stream().map(one -> one.name());
             case OFFSET_DELETE ->
-                    call.data(OffsetDeleteRequestData.class).topics().stream()
-                            .map(one -> one.name());
+                call.data(OffsetDeleteRequestData.class).topics().stream().map(one -> one.name());
             case DELETE_RECORDS ->
-                    call.data(DeleteRecordsRequestData.class).topics().stream()
-                            .map(one -> one.name());
+                call.data(DeleteRecordsRequestData.class).topics().stream().map(one -> one.name());
             default -> Stream.empty();
         };
     }
@@ -53,18 +47,21 @@ final class RequestNames {
     static Stream<String> groups(WireCall call) {
         return switch (call.key()) {
             case TXN_OFFSET_COMMIT ->
-                    Stream.of(call.data(TxnOffsetCommitRequestData.class).groupId());
+                Stream.of(call.data(TxnOffsetCommitRequestData.class).groupId());
             case JOIN_GROUP -> Stream.of(call.data(JoinGroupRequestData.class).groupId());
             case SYNC_GROUP -> Stream.of(call.data(SyncGroupRequestData.class).groupId());
             case HEARTBEAT -> Stream.of(call.data(HeartbeatRequestData.class).groupId());
             case LEAVE_GROUP -> Stream.of(call.data(LeaveGroupRequestData.class).groupId());
-            case OFFSET_COMMIT -> Stream.of(call.data(OffsetCommitRequestData.class).groupId());
-            case OFFSET_FETCH -> Stream.of(call.data(OffsetFetchRequestData.class).groupId());
-            case OFFSET_DELETE -> Stream.of(call.data(OffsetDeleteRequestData.class).groupId());
+            case OFFSET_COMMIT ->
+                Stream.of(call.data(OffsetCommitRequestData.class).groupId());
+            case OFFSET_FETCH ->
+                Stream.of(call.data(OffsetFetchRequestData.class).groupId());
+            case OFFSET_DELETE ->
+                Stream.of(call.data(OffsetDeleteRequestData.class).groupId());
             case FIND_COORDINATOR ->
-                    call.version() >= 4
-                            ? call.data(FindCoordinatorRequestData.class).coordinatorKeys().stream()
-                            : Stream.of(call.data(FindCoordinatorRequestData.class).key());
+                call.version() >= 4
+                        ? call.data(FindCoordinatorRequestData.class).coordinatorKeys().stream()
+                        : Stream.of(call.data(FindCoordinatorRequestData.class).key());
             case DESCRIBE_GROUPS -> call.data(DescribeGroupsRequestData.class).groups().stream();
             case DELETE_GROUPS -> call.data(DeleteGroupsRequestData.class).groupsNames().stream();
             default -> Stream.empty();

@@ -19,8 +19,7 @@ final class SaslApis {
     static List<WireApi> all() {
         return List.of(
                 new WireApi(ApiKeys.SASL_HANDSHAKE, 0, 1, Optional.empty(), SaslApis::handshake),
-                new WireApi(
-                        ApiKeys.SASL_AUTHENTICATE, 0, 2, Optional.empty(), SaslApis::authenticate));
+                new WireApi(ApiKeys.SASL_AUTHENTICATE, 0, 2, Optional.empty(), SaslApis::authenticate));
     }
 
     private static void handshake(WireCall call) {
@@ -29,10 +28,7 @@ final class SaslApis {
         if (error == Errors.NONE && call.version() == 0) {
             call.session().expectRawToken();
         }
-        call.answer(
-                new SaslHandshakeResponseData()
-                        .setErrorCode(error.code())
-                        .setMechanisms(List.of(PLAIN)));
+        call.answer(new SaslHandshakeResponseData().setErrorCode(error.code()).setMechanisms(List.of(PLAIN)));
     }
 
     private static void authenticate(WireCall call) {

@@ -24,11 +24,7 @@ import java.util.List;
  * @param nodes where clients find the cluster
  */
 public record SharedWire(
-        Callers callers,
-        OpenConnections connections,
-        MemoryPool room,
-        ReplyRoom replies,
-        WireNodes nodes) {
+        Callers callers, OpenConnections connections, MemoryPool room, ReplyRoom replies, WireNodes nodes) {
     /**
      * Creates the state with its own connection count.
      *
@@ -49,8 +45,7 @@ public record SharedWire(
     }
 
     /** Creates one server of the Kafka protocol; one of {@code features} has the topics. */
-    public PortVerticle<?> server(
-            WireSettings settings, List<Feature<?>> features, RunService service) {
+    public PortVerticle<?> server(WireSettings settings, List<Feature<?>> features, RunService service) {
         WireApis apis = WireApis.of(features, service, nodes);
         return new PortVerticle<>(
                 new ClientPort<>(

@@ -19,40 +19,28 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
  */
 record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean isReadOnly) {
     /** The settings of brokers that are the defaults of topics. */
-    private static final Map<String, String> BROKER_NAMES =
-            Map.of(
-                    "retention.ms", "log.retention.ms",
-                    "retention.bytes", "log.retention.bytes",
-                    "cleanup.policy", "log.cleanup.policy",
-                    "delete.retention.ms", "log.cleaner.delete.retention.ms",
-                    "min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms",
-                    "message.timestamp.type", "log.message.timestamp.type",
-                    "max.message.bytes", "message.max.bytes",
-                    "compression.type", "compression.type");
+    private static final Map<String, String> BROKER_NAMES = Map.of(
+            "retention.ms", "log.retention.ms",
+            "retention.bytes", "log.retention.bytes",
+            "cleanup.policy", "log.cleanup.policy",
+            "delete.retention.ms", "log.cleaner.delete.retention.ms",
+            "min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms",
+            "message.timestamp.type", "log.message.timestamp.type",
+            "max.message.bytes", "message.max.bytes",
+            "compression.type", "compression.type");
 
     static List<ShownConfig> ofTopic(TopicCatalog<?> catalog, TopicCatalog.TopicState topic) {
         return catalog.settings().stream()
-                .map(
-                        one ->
-                                new ShownConfig(
-                                        one,
-                                        Optional.ofNullable(topic.config().get(one.name())),
-                                        false))
+                .map(one ->
+                        new ShownConfig(one, Optional.ofNullable(topic.config().get(one.name())), false))
                 .toList();
     }
 
-    static List<ShownConfig> ofBroker(
-            TopicCatalog<?> catalog, String broker, Replication replication) {
+    static List<ShownConfig> ofBroker(TopicCatalog<?> catalog, String broker, Replication replication) {
         return Stream.concat(
                         catalog.settings().stream()
                                 .filter(one -> BROKER_NAMES.containsKey(one.name()))
-                                .map(
-                                        one ->
-                                                fixed(
-                                                        BROKER_NAMES.get(one.name()),
-                                                        one.usual(),
-                                                        one.type(),
-                                                        one.about())),
+                                .map(one -> fixed(BROKER_NAMES.get(one.name()), one.usual(), one.type(), one.about())),
                         Stream.of(
                                 fixed("broker.id", broker, "INT", "The number of the node."),
                                 fixed(
@@ -75,11 +63,7 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
                                         true,
                                         "BOOLEAN",
                                         "It needs a key with queue:operate."),
-                                fixed(
-                                        "delete.topic.enable",
-                                        true,
-                                        "BOOLEAN",
-                                        "Topics can be deleted."),
+                                fixed("delete.topic.enable", true, "BOOLEAN", "Topics can be deleted."),
                                 fixed(
                                         "socket.request.max.bytes",
                                         FrameBuffer.BYTES_MAX,
@@ -89,10 +73,7 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
     }
 
     private static ShownConfig fixed(String name, Object value, String type, String about) {
-        return new ShownConfig(
-                new TopicCatalog.Setting(name, value.toString(), type, about),
-                Optional.empty(),
-                true);
+        return new ShownConfig(new TopicCatalog.Setting(name, value.toString(), type, about), Optional.empty(), true);
     }
 
     private byte source() {
@@ -107,27 +88,22 @@ record ShownConfig(TopicCatalog.Setting setting, Optional<String> value, boolean
     }
 
     DescribeConfigsResourceResult described(DescribeConfigsRequestData asked, short version) {
-        var result =
-                new DescribeConfigsResourceResult()
-                        .setName(setting.name())
-                        .setValue(value.orElse(setting.usual()))
-                        .setReadOnly(isReadOnly)
-                        .setIsDefault(version == 0 && value.isEmpty())
-                        .setConfigSource(source())
-                        .setConfigType(
-                                DescribeConfigsResponse.ConfigType.valueOf(setting.type()).id())
-                        .setDocumentation(asked.includeDocumentation() ? setting.about() : null);
+        var result = new DescribeConfigsResourceResult()
+                .setName(setting.name())
+                .setValue(value.orElse(setting.usual()))
+                .setReadOnly(isReadOnly)
+                .setIsDefault(version == 0 && value.isEmpty())
+                .setConfigSource(source())
+                .setConfigType(DescribeConfigsResponse.ConfigType.valueOf(setting.type())
+                        .id())
+                .setDocumentation(asked.includeDocumentation() ? setting.about() : null);
         if (asked.includeSynonyms()) {
-            value.ifPresent(
-                    own ->
-                            result.synonyms()
-                                    .add(synonym(setting.name(), own, ConfigSource.TOPIC_CONFIG)));
+            value.ifPresent(own -> result.synonyms().add(synonym(setting.name(), own, ConfigSource.TOPIC_CONFIG)));
             result.synonyms()
-                    .add(
-                            synonym(
-                                    BROKER_NAMES.getOrDefault(setting.name(), setting.name()),
-                                    setting.usual(),
-                                    ConfigSource.DEFAULT_CONFIG));
+                    .add(synonym(
+                            BROKER_NAMES.getOrDefault(setting.name(), setting.name()),
+                            setting.usual(),
+                            ConfigSource.DEFAULT_CONFIG));
         }
         return result;
     }

@@ -35,39 +35,26 @@ record StorageApis<S>(Desk<S> desk, WireNodes nodes) {
         List<String> names = new ArrayList<>();
         for (var topic : asked.topics()) {
             for (var part : topic.partitions()) {
-                plans.add(
-                        desk.broker()
-                                .deleteMessages(
-                                        call.tenant(),
-                                        topic.name(),
-                                        part.partitionIndex(),
-                                        part.offset()));
+                plans.add(desk.broker()
+                        .deleteMessages(call.tenant(), topic.name(), part.partitionIndex(), part.offset()));
                 names.add(topic.name() + "-" + part.partitionIndex());
             }
         }
         desk.runAll(
-                plans,
-                replies ->
-                        call.record(
-                                names,
-                                replies,
-                                () -> call.answer(deleted(asked, replies.iterator()))));
+                plans, replies -> call.record(names, replies, () -> call.answer(deleted(asked, replies.iterator()))));
     }
 
-    private static DeleteRecordsResponseData deleted(
-            DeleteRecordsRequestData asked, Iterator<Reply> replies) {
+    private static DeleteRecordsResponseData deleted(DeleteRecordsRequestData asked, Iterator<Reply> replies) {
         var data = new DeleteRecordsResponseData();
         for (var topic : asked.topics()) {
-            var result =
-                    new DeleteRecordsResponseData.DeleteRecordsTopicResult().setName(topic.name());
+            var result = new DeleteRecordsResponseData.DeleteRecordsTopicResult().setName(topic.name());
             for (var part : topic.partitions()) {
                 Answer answer = replies.next().answer();
                 result.partitions()
-                        .add(
-                                new DeleteRecordsResponseData.DeleteRecordsPartitionResult()
-                                        .setPartitionIndex(part.partitionIndex())
-                                        .setLowWatermark(AnswerNumbers.of(answer, "start_offset"))
-                                        .setErrorCode(WireErrors.of(answer).code()));
+                        .add(new DeleteRecordsResponseData.DeleteRecordsPartitionResult()
+                                .setPartitionIndex(part.partitionIndex())
+                                .setLowWatermark(AnswerNumbers.of(answer, "start_offset"))
+                                .setErrorCode(WireErrors.of(answer).code()));
             }
             data.topics().add(result);
         }
@@ -88,10 +75,9 @@ record StorageApis<S>(Desk<S> desk, WireNodes nodes) {
         Map<String, DescribeLogDirsResponseData.DescribeLogDirsTopic> topics = new TreeMap<>();
         for (TopicCatalog.Size size : all) {
             var lane = new Broker.NamedPartition(size.topic(), size.partition());
-            boolean isWanted =
-                    wanted == null
-                            || wanted.findAll(size.topic()).stream()
-                                    .anyMatch(one -> one.partitions().contains(size.partition()));
+            boolean isWanted = wanted == null
+                    || wanted.findAll(size.topic()).stream()
+                            .anyMatch(one -> one.partitions().contains(size.partition()));
             if (isWanted
                     && WireAccess.maySee(call.principal(), size.topic())
                     && there.log(desk.broker().route(call.tenant(), lane))
@@ -99,20 +85,16 @@ record StorageApis<S>(Desk<S> desk, WireNodes nodes) {
                             .contains(there.self().number())) {
                 topics.computeIfAbsent(
                                 size.topic(),
-                                name ->
-                                        new DescribeLogDirsResponseData.DescribeLogDirsTopic()
-                                                .setName(name))
+                                name -> new DescribeLogDirsResponseData.DescribeLogDirsTopic().setName(name))
                         .partitions()
-                        .add(
-                                new DescribeLogDirsResponseData.DescribeLogDirsPartition()
-                                        .setPartitionIndex(size.partition())
-                                        .setPartitionSize(size.bytes()));
+                        .add(new DescribeLogDirsResponseData.DescribeLogDirsPartition()
+                                .setPartitionIndex(size.partition())
+                                .setPartitionSize(size.bytes()));
             }
         }
-        var result =
-                new DescribeLogDirsResponseData.DescribeLogDirsResult()
-                        .setLogDir(DIRECTORY)
-                        .setTopics(List.copyOf(topics.values()));
+        var result = new DescribeLogDirsResponseData.DescribeLogDirsResult()
+                .setLogDir(DIRECTORY)
+                .setTopics(List.copyOf(topics.values()));
         return new DescribeLogDirsResponseData().setResults(List.of(result));
     }
 }

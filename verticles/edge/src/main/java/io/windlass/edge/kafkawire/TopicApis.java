@@ -46,71 +46,40 @@ final class TopicApis<S> {
     List<WireApi> all() {
         return List.of(
                 WireApi.of(ApiKeys.CREATE_TOPICS, 0, 7, Scope.OPERATE, this::create),
-                WireApi.of(
-                        ApiKeys.DELETE_TOPICS,
-                        0,
-                        6,
-                        Scope.OPERATE,
-                        new TopicDeletion<>(desk)::delete),
+                WireApi.of(ApiKeys.DELETE_TOPICS, 0, 6, Scope.OPERATE, new TopicDeletion<>(desk)::delete),
                 WireApi.of(ApiKeys.CREATE_PARTITIONS, 0, 3, Scope.OPERATE, this::grow));
     }
 
     private void create(WireCall call) {
         var asked = call.data(CreateTopicsRequestData.class);
-        var items =
-                new AdminItems<>(
-                        call,
-                        List.copyOf(asked.topics()),
-                        CreatableTopic::name,
-                        asked.validateOnly());
+        var items = new AdminItems<>(call, List.copyOf(asked.topics()), CreatableTopic::name, asked.validateOnly());
         Replication replication = Replication.of(nodes, call);
         items.run(
                 desk,
-                topic ->
-                        desk.broker()
-                                .change(
-                                        call.tenant(),
-                                        creation(topic, replication),
-                                        asked.validateOnly()),
+                topic -> desk.broker().change(call.tenant(), creation(topic, replication), asked.validateOnly()),
                 errors -> {
-                    List<String> names =
-                            items.items().stream()
-                                    .map(CreatableTopic::name)
-                                    .filter(TopicApis::isName)
-                                    .distinct()
-                                    .toList();
+                    List<String> names = items.items().stream()
+                            .map(CreatableTopic::name)
+                            .filter(TopicApis::isName)
+                            .distinct()
+                            .toList();
                     // The topics exist even if they cannot be described at the moment.
                     Told<TopicState> found = new Told<>();
-                    Runnable answer =
-                            () -> {
-                                Map<String, TopicState> made =
-                                        found.all().stream()
-                                                .collect(
-                                                        Collectors.toMap(
-                                                                TopicState::name, one -> one));
-                                var results =
-                                        items.results(
-                                                errors,
-                                                (topic, error) ->
-                                                        created(
-                                                                topic,
-                                                                error,
-                                                                Optional.ofNullable(
-                                                                        made.get(topic.name())),
-                                                                replication));
-                                call.answer(
-                                        new CreateTopicsResponseData()
-                                                .setTopics(
-                                                        new CreateTopicsResponseData
-                                                                .CreatableTopicResultCollection(
-                                                                results.iterator())));
-                            };
+                    Runnable answer = () -> {
+                        Map<String, TopicState> made =
+                                found.all().stream().collect(Collectors.toMap(TopicState::name, one -> one));
+                        var results = items.results(
+                                errors,
+                                (topic, error) -> created(
+                                        topic, error, Optional.ofNullable(made.get(topic.name())), replication));
+                        call.answer(new CreateTopicsResponseData()
+                                .setTopics(new CreateTopicsResponseData.CreatableTopicResultCollection(
+                                        results.iterator())));
+                    };
                     if (call.version() < 5 || names.isEmpty()) {
                         answer.run();
                     } else {
-                        desk.run(
-                                desk.broker().topics(call.tenant(), names, found),
-                                reply -> call.attempt(answer));
+                        desk.run(desk.broker().topics(call.tenant(), names, found), reply -> call.attempt(answer));
                     }
                 });
     }
@@ -122,13 +91,11 @@ final class TopicApis<S> {
         }
         replication.checkFactor(topic.replicationFactor());
         topic.assignments().forEach(one -> replication.checkAssignment(one.brokerIds()));
-        List<Edit> edits =
-                topic.configs().stream()
-                        .map(one -> Edit.of(one.name(), Optional.ofNullable(one.value())))
-                        .toList();
+        List<Edit> edits = topic.configs().stream()
+                .map(one -> Edit.of(one.name(), Optional.ofNullable(one.value())))
+                .toList();
         replication.check(edits);
-        return new Change(
-                topic.name(), Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
+        return new Change(topic.name(), Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
     }
 
     private static int partitions(CreatableTopic topic) {
@@ -140,72 +107,47 @@ final class TopicApis<S> {
 
     private static int checked(int partitions) {
         if (partitions < 1 || partitions > PARTITIONS_MAX) {
-            throw Errors.INVALID_PARTITIONS.exception(
-                    "a topic has 1 to " + PARTITIONS_MAX + " partitions");
+            throw Errors.INVALID_PARTITIONS.exception("a topic has 1 to " + PARTITIONS_MAX + " partitions");
         }
         return partitions;
     }
 
     private CreateTopicsResponseData.CreatableTopicResult created(
-            CreatableTopic topic,
-            ApiError error,
-            Optional<TopicState> made,
-            Replication replication) {
-        var result =
-                new CreateTopicsResponseData.CreatableTopicResult()
-                        .setName(topic.name())
-                        .setErrorCode(error.error().code())
-                        .setErrorMessage(error.message());
+            CreatableTopic topic, ApiError error, Optional<TopicState> made, Replication replication) {
+        var result = new CreateTopicsResponseData.CreatableTopicResult()
+                .setName(topic.name())
+                .setErrorCode(error.error().code())
+                .setErrorMessage(error.message());
         if (error.isFailure()) {
             return result;
         }
-        made.ifPresent(
-                state ->
-                        result.setTopicId(id(state))
-                                .setConfigs(
-                                        ShownConfig.ofTopic(desk.broker(), state).stream()
-                                                .map(ShownConfig::created)
-                                                .toList()));
-        return result.setNumPartitions(partitions(topic))
-                .setReplicationFactor((short) replication.replicas());
+        made.ifPresent(state -> result.setTopicId(id(state))
+                .setConfigs(ShownConfig.ofTopic(desk.broker(), state).stream()
+                        .map(ShownConfig::created)
+                        .toList()));
+        return result.setNumPartitions(partitions(topic)).setReplicationFactor((short) replication.replicas());
     }
 
     private void grow(WireCall call) {
         var asked = call.data(CreatePartitionsRequestData.class);
         var items =
-                new AdminItems<>(
-                        call,
-                        List.copyOf(asked.topics()),
-                        CreatePartitionsTopic::name,
-                        asked.validateOnly());
+                new AdminItems<>(call, List.copyOf(asked.topics()), CreatePartitionsTopic::name, asked.validateOnly());
         Replication replication = Replication.of(nodes, call);
         desk.withTopics(
                 call,
                 items.items().stream().map(CreatePartitionsTopic::name).toList(),
-                there ->
-                        items.run(
-                                desk,
-                                topic ->
-                                        desk.broker()
-                                                .change(
-                                                        call.tenant(),
-                                                        growth(topic, there, replication),
-                                                        asked.validateOnly()),
-                                errors ->
-                                        call.answer(
-                                                new CreatePartitionsResponseData()
-                                                        .setResults(
-                                                                items.results(
-                                                                        errors,
-                                                                        TopicApis::grown)))));
+                there -> items.run(
+                        desk,
+                        topic -> desk.broker()
+                                .change(call.tenant(), growth(topic, there, replication), asked.validateOnly()),
+                        errors -> call.answer(new CreatePartitionsResponseData()
+                                .setResults(items.results(errors, TopicApis::grown)))));
     }
 
-    private static Change growth(
-            CreatePartitionsTopic topic, Map<String, TopicState> there, Replication replication) {
+    private static Change growth(CreatePartitionsTopic topic, Map<String, TopicState> there, Replication replication) {
         TopicState found = there.get(topic.name());
         if (found != null && topic.count() <= found.partitions()) {
-            throw Errors.INVALID_PARTITIONS.exception(
-                    "the topic has " + found.partitions() + " partitions already");
+            throw Errors.INVALID_PARTITIONS.exception("the topic has " + found.partitions() + " partitions already");
         }
         if (topic.assignments() != null) {
             topic.assignments().forEach(one -> replication.checkAssignment(one.brokerIds()));

@@ -34,27 +34,13 @@ final class TransactionApis<S> {
 
     private void extend(WireCall call) {
         AddPartitionsToTxnRequestData asked = call.data(AddPartitionsToTxnRequestData.class);
-        Transactor transactor =
-                Transactors.of(
-                        call,
-                        asked.v3AndBelowTransactionalId(),
-                        asked.v3AndBelowProducerId(),
-                        asked.v3AndBelowProducerEpoch());
+        Transactor transactor = Transactors.of(
+                call, asked.v3AndBelowTransactionalId(), asked.v3AndBelowProducerId(), asked.v3AndBelowProducerEpoch());
         List<Broker.NamedPartition> lanes = new ArrayList<>();
         asked.v3AndBelowTopics()
-                .forEach(
-                        topic ->
-                                topic.partitions()
-                                        .forEach(
-                                                part ->
-                                                        lanes.add(
-                                                                new Broker.NamedPartition(
-                                                                        topic.name(), part))));
-        if (!lanes.stream()
-                .allMatch(
-                        lane ->
-                                call.principal()
-                                        .may(WireAccess.QUEUE, Scope.WRITE, lane.topic()))) {
+                .forEach(topic ->
+                        topic.partitions().forEach(part -> lanes.add(new Broker.NamedPartition(topic.name(), part))));
+        if (!lanes.stream().allMatch(lane -> call.principal().may(WireAccess.QUEUE, Scope.WRITE, lane.topic()))) {
             call.refuse(Errors.TOPIC_AUTHORIZATION_FAILED);
             return;
         }
@@ -65,71 +51,47 @@ final class TransactionApis<S> {
     }
 
     private static void answer(
-            WireCall call,
-            Reply reply,
-            List<Broker.NamedPartition> lanes,
-            List<Broker.NamedPartition> missing) {
-        Errors error =
-                missing.isEmpty()
-                        ? Transactors.error(reply.answer(), call.version() >= 2)
-                        : Errors.OPERATION_NOT_ATTEMPTED;
-        var result =
-                AddPartitionsToTxnResponse.resultForTransaction("", errors(lanes, missing, error));
-        call.answer(
-                new AddPartitionsToTxnResponseData()
-                        .setResultsByTopicV3AndBelow(result.topicResults()));
+            WireCall call, Reply reply, List<Broker.NamedPartition> lanes, List<Broker.NamedPartition> missing) {
+        Errors error = missing.isEmpty()
+                ? Transactors.error(reply.answer(), call.version() >= 2)
+                : Errors.OPERATION_NOT_ATTEMPTED;
+        var result = AddPartitionsToTxnResponse.resultForTransaction("", errors(lanes, missing, error));
+        call.answer(new AddPartitionsToTxnResponseData().setResultsByTopicV3AndBelow(result.topicResults()));
     }
 
     /** The error of each partition; those that exist get {@code error}. */
     private static Map<TopicPartition, Errors> errors(
             List<Broker.NamedPartition> lanes, List<Broker.NamedPartition> missing, Errors error) {
         Map<TopicPartition, Errors> errors = new HashMap<>();
-        lanes.forEach(
-                lane -> errors.put(new TopicPartition(lane.topic(), lane.partition()), error));
-        missing.forEach(
-                lane ->
-                        errors.put(
-                                new TopicPartition(lane.topic(), lane.partition()),
-                                Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        lanes.forEach(lane -> errors.put(new TopicPartition(lane.topic(), lane.partition()), error));
+        missing.forEach(lane ->
+                errors.put(new TopicPartition(lane.topic(), lane.partition()), Errors.UNKNOWN_TOPIC_OR_PARTITION));
         return errors;
     }
 
     private void stage(WireCall call) {
         TxnOffsetCommitRequestData asked = call.data(TxnOffsetCommitRequestData.class);
         Transactor transactor =
-                Transactors.of(
-                        call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
-        ReaderGroups.MemberId member =
-                new ReaderGroups.MemberId(
-                        new ReaderGroups.GroupId(call.tenant(), GroupApis.name(asked.groupId())),
-                        asked.memberId(),
-                        asked.generationId());
+                Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
+        ReaderGroups.MemberId member = new ReaderGroups.MemberId(
+                new ReaderGroups.GroupId(call.tenant(), GroupApis.name(asked.groupId())),
+                asked.memberId(),
+                asked.generationId());
         List<ReaderGroups.Committed> offsets = new ArrayList<>();
         for (var topic : asked.topics()) {
             for (var part : topic.partitions()) {
-                offsets.add(
-                        new ReaderGroups.Committed(
-                                new Broker.NamedPartition(topic.name(), part.partitionIndex()),
-                                part.committedOffset(),
-                                part.committedMetadata() == null ? "" : part.committedMetadata()));
+                offsets.add(new ReaderGroups.Committed(
+                        new Broker.NamedPartition(topic.name(), part.partitionIndex()),
+                        part.committedOffset(),
+                        part.committedMetadata() == null ? "" : part.committedMetadata()));
             }
         }
         List<Broker.NamedPartition> lanes =
                 offsets.stream().map(ReaderGroups.Committed::lane).toList();
         desk.run(
                 desk.broker().transactions().stage(transactor, member, offsets),
-                reply ->
-                        call.attempt(
-                                () ->
-                                        call.answer(
-                                                new TxnOffsetCommitResponse(
-                                                                0,
-                                                                errors(
-                                                                        lanes,
-                                                                        List.of(),
-                                                                        Transactors.error(
-                                                                                reply.answer(),
-                                                                                false)))
-                                                        .data())));
+                reply -> call.attempt(() -> call.answer(new TxnOffsetCommitResponse(
+                                0, errors(lanes, List.of(), Transactors.error(reply.answer(), false)))
+                        .data())));
     }
 }

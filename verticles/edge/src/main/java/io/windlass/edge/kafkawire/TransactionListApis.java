@@ -41,18 +41,13 @@ final class TransactionListApis<S> {
 
     private static void list(WireCall call, Reply reply, List<TransactionState> found) {
         ListTransactionsRequestData asked = call.data(ListTransactionsRequestData.class);
-        var states =
-                found.stream()
-                        .filter(
-                                one ->
-                                        maySee(call, one.transactor().name())
-                                                && isWanted(asked, one))
-                        .map(TransactionListApis::listed)
-                        .toList();
-        call.answer(
-                new ListTransactionsResponseData()
-                        .setErrorCode(Transactors.error(reply.answer(), true).code())
-                        .setTransactionStates(states));
+        var states = found.stream()
+                .filter(one -> maySee(call, one.transactor().name()) && isWanted(asked, one))
+                .map(TransactionListApis::listed)
+                .toList();
+        call.answer(new ListTransactionsResponseData()
+                .setErrorCode(Transactors.error(reply.answer(), true).code())
+                .setTransactionStates(states));
     }
 
     private static boolean isWanted(ListTransactionsRequestData asked, TransactionState one) {
@@ -71,41 +66,36 @@ final class TransactionListApis<S> {
     private void describe(WireCall call) {
         describe(
                 call,
-                call.data(DescribeTransactionsRequestData.class).transactionalIds().iterator(),
+                call.data(DescribeTransactionsRequestData.class)
+                        .transactionalIds()
+                        .iterator(),
                 new DescribeTransactionsResponseData());
     }
 
     /** Describes the ids one after another. */
-    private void describe(
-            WireCall call, Iterator<String> names, DescribeTransactionsResponseData all) {
+    private void describe(WireCall call, Iterator<String> names, DescribeTransactionsResponseData all) {
         if (!names.hasNext()) {
             call.answer(all);
             return;
         }
         String name = names.next();
-        var result =
-                new DescribeTransactionsResponseData.TransactionState().setTransactionalId(name);
-        Consumer<Errors> goOn =
-                error ->
-                        call.attempt(
-                                () -> {
-                                    all.transactionStates().add(result.setErrorCode(error.code()));
-                                    describe(call, names, all);
-                                });
+        var result = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(name);
+        Consumer<Errors> goOn = error -> call.attempt(() -> {
+            all.transactionStates().add(result.setErrorCode(error.code()));
+            describe(call, names, all);
+        });
         Told<TransactionState> found = new Told<>();
-        desk.run(
-                desk.broker().transactions().find(call.tenant(), List.of(name), found),
-                reply -> {
-                    if (!maySee(call, name)) {
-                        goOn.accept(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-                    } else if (!reply.isAccepted()) {
-                        goOn.accept(Transactors.error(reply.answer(), true));
-                    } else if (found.all().isEmpty()) {
-                        goOn.accept(Errors.TRANSACTIONAL_ID_NOT_FOUND);
-                    } else {
-                        call.attempt(() -> fill(call, found.all().get(0), result, goOn));
-                    }
-                });
+        desk.run(desk.broker().transactions().find(call.tenant(), List.of(name), found), reply -> {
+            if (!maySee(call, name)) {
+                goOn.accept(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
+            } else if (!reply.isAccepted()) {
+                goOn.accept(Transactors.error(reply.answer(), true));
+            } else if (found.all().isEmpty()) {
+                goOn.accept(Errors.TRANSACTIONAL_ID_NOT_FOUND);
+            } else {
+                call.attempt(() -> fill(call, found.all().get(0), result, goOn));
+            }
+        });
     }
 
     private void fill(
@@ -128,9 +118,7 @@ final class TransactionListApis<S> {
                         if (WireAccess.maySee(call.principal(), lane.topic())) {
                             if (result.topics().find(lane.topic()) == null) {
                                 result.topics()
-                                        .add(
-                                                new DescribeTransactionsResponseData.TopicData()
-                                                        .setTopic(lane.topic()));
+                                        .add(new DescribeTransactionsResponseData.TopicData().setTopic(lane.topic()));
                             }
                             result.topics().find(lane.topic()).partitions().add(lane.partition());
                         }

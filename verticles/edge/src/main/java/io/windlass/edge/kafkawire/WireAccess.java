@@ -20,41 +20,37 @@ final class WireAccess {
             Set.of(ApiKeys.METADATA, ApiKeys.DESCRIBE_CLUSTER, ApiKeys.DESCRIBE_CONFIGS);
 
     /** Requests that name nothing, or whose handlers check each name. */
-    private static final Set<ApiKeys> WITH_ANY_PREFIX =
-            Set.of(
-                    ApiKeys.PRODUCE,
-                    ApiKeys.INIT_PRODUCER_ID,
-                    ApiKeys.ADD_PARTITIONS_TO_TXN,
-                    ApiKeys.ADD_OFFSETS_TO_TXN,
-                    ApiKeys.END_TXN,
-                    ApiKeys.LIST_TRANSACTIONS,
-                    ApiKeys.DESCRIBE_TRANSACTIONS,
-                    ApiKeys.LIST_GROUPS,
-                    ApiKeys.DESCRIBE_LOG_DIRS,
-                    ApiKeys.DESCRIBE_ACLS,
-                    ApiKeys.CREATE_ACLS,
-                    ApiKeys.DELETE_ACLS,
-                    ApiKeys.LIST_PARTITION_REASSIGNMENTS,
-                    ApiKeys.DESCRIBE_CLIENT_QUOTAS,
-                    ApiKeys.CREATE_TOPICS,
-                    ApiKeys.DELETE_TOPICS,
-                    ApiKeys.CREATE_PARTITIONS,
-                    ApiKeys.ALTER_CONFIGS,
-                    ApiKeys.INCREMENTAL_ALTER_CONFIGS);
+    private static final Set<ApiKeys> WITH_ANY_PREFIX = Set.of(
+            ApiKeys.PRODUCE,
+            ApiKeys.INIT_PRODUCER_ID,
+            ApiKeys.ADD_PARTITIONS_TO_TXN,
+            ApiKeys.ADD_OFFSETS_TO_TXN,
+            ApiKeys.END_TXN,
+            ApiKeys.LIST_TRANSACTIONS,
+            ApiKeys.DESCRIBE_TRANSACTIONS,
+            ApiKeys.LIST_GROUPS,
+            ApiKeys.DESCRIBE_LOG_DIRS,
+            ApiKeys.DESCRIBE_ACLS,
+            ApiKeys.CREATE_ACLS,
+            ApiKeys.DELETE_ACLS,
+            ApiKeys.LIST_PARTITION_REASSIGNMENTS,
+            ApiKeys.DESCRIBE_CLIENT_QUOTAS,
+            ApiKeys.CREATE_TOPICS,
+            ApiKeys.DELETE_TOPICS,
+            ApiKeys.CREATE_PARTITIONS,
+            ApiKeys.ALTER_CONFIGS,
+            ApiKeys.INCREMENTAL_ALTER_CONFIGS);
 
     private WireAccess() {}
 
     /** The error for a request that needs {@code usual}; {@link Errors#NONE} if it is allowed. */
     static Errors refusal(WireCall call, Scope usual) {
-        boolean isProducer =
-                call.key() == ApiKeys.FIND_COORDINATOR
-                        && call.data(FindCoordinatorRequestData.class).keyType()
-                                == CoordinatorType.TRANSACTION.id();
+        boolean isProducer = call.key() == ApiKeys.FIND_COORDINATOR
+                && call.data(FindCoordinatorRequestData.class).keyType() == CoordinatorType.TRANSACTION.id();
         Scope scope = isProducer ? Scope.WRITE : usual;
         Principal caller = call.principal();
         if (OF_EVERY_CLIENT.contains(call.key())) {
-            return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE)
-                            .anyMatch(any -> caller.maySome(QUEUE, any))
+            return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE).anyMatch(any -> caller.maySome(QUEUE, any))
                     ? Errors.NONE
                     : Errors.CLUSTER_AUTHORIZATION_FAILED;
         }
@@ -75,7 +71,6 @@ final class WireAccess {
 
     /** Whether {@code caller} may learn that a topic exists. */
     static boolean maySee(Principal caller, String topic) {
-        return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE)
-                .anyMatch(scope -> caller.may(QUEUE, scope, topic));
+        return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE).anyMatch(scope -> caller.may(QUEUE, scope, topic));
     }
 }

@@ -14,14 +14,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
  * @param scope what a key must be allowed to do, empty if no key is needed
  * @param server serves it
  */
-record WireApi(
-        ApiKeys key,
-        int oldest,
-        int newest,
-        Optional<Endpoint.Scope> scope,
-        Consumer<WireCall> server) {
-    static WireApi of(
-            ApiKeys key, int oldest, int newest, Endpoint.Scope scope, Consumer<WireCall> server) {
+record WireApi(ApiKeys key, int oldest, int newest, Optional<Endpoint.Scope> scope, Consumer<WireCall> server) {
+    static WireApi of(ApiKeys key, int oldest, int newest, Endpoint.Scope scope, Consumer<WireCall> server) {
         return new WireApi(key, oldest, newest, Optional.of(scope), server);
     }
 

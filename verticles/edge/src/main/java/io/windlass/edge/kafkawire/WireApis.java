@@ -29,18 +29,15 @@ final class WireApis {
     private WireApis(MessageApis<?> messages, Stream<WireApi> apis) {
         this.messages = messages;
         apis.forEach(api -> all.put(api.key(), api));
-        all.put(
-                ApiKeys.API_VERSIONS,
-                new WireApi(ApiKeys.API_VERSIONS, 0, 4, Optional.empty(), this::versions));
+        all.put(ApiKeys.API_VERSIONS, new WireApi(ApiKeys.API_VERSIONS, 0, 4, Optional.empty(), this::versions));
     }
 
     /** Finds the APIs of the feature that has topics. */
     static WireApis of(List<Feature<?>> features, RunService service, WireNodes nodes) {
-        Feature<?> feature =
-                features.stream()
-                        .filter(one -> one.broker(service).isPresent())
-                        .findFirst()
-                        .orElseThrow();
+        Feature<?> feature = features.stream()
+                .filter(one -> one.broker(service).isPresent())
+                .findFirst()
+                .orElseThrow();
         return of(feature, service, nodes);
     }
 
@@ -85,13 +82,9 @@ final class WireApis {
             throw new InvalidRequestException(refused.refuse(frame, number, version, api));
         }
         RequestHeader header = parsed(() -> RequestHeader.parse(frame));
-        AbstractRequest request =
-                isKnown
-                        ? parsed(
-                                () ->
-                                        AbstractRequest.parseRequest(api.key(), version, frame)
-                                                .request)
-                        : new ApiVersionsRequest.Builder().build((short) 0);
+        AbstractRequest request = isKnown
+                ? parsed(() -> AbstractRequest.parseRequest(api.key(), version, frame).request)
+                : new ApiVersionsRequest.Builder().build((short) 0);
         return new WireCall(session, header, request, onAnswer);
     }
 
@@ -131,15 +124,13 @@ final class WireApis {
      * versions.
      */
     private ApiVersionsResponseData versions(Errors error) {
-        ApiVersionsResponseData.ApiVersionCollection versions =
-                new ApiVersionsResponseData.ApiVersionCollection();
+        ApiVersionsResponseData.ApiVersionCollection versions = new ApiVersionsResponseData.ApiVersionCollection();
         for (WireApi api : all.values()) {
             boolean isProduce = api.key() == ApiKeys.PRODUCE;
-            versions.add(
-                    new ApiVersionsResponseData.ApiVersion()
-                            .setApiKey(api.key().id)
-                            .setMinVersion((short) (isProduce ? 0 : api.oldest()))
-                            .setMaxVersion((short) api.newest()));
+            versions.add(new ApiVersionsResponseData.ApiVersion()
+                    .setApiKey(api.key().id)
+                    .setMinVersion((short) (isProduce ? 0 : api.oldest()))
+                    .setMaxVersion((short) api.newest()));
         }
         return new ApiVersionsResponseData().setErrorCode(error.code()).setApiKeys(versions);
     }

@@ -25,11 +25,7 @@ final class WireCall {
     private final Consumer<List<ByteBuffer>> onAnswer;
     private boolean isAnswered;
 
-    WireCall(
-            WireSession session,
-            RequestHeader header,
-            AbstractRequest request,
-            Consumer<List<ByteBuffer>> onAnswer) {
+    WireCall(WireSession session, RequestHeader header, AbstractRequest request, Consumer<List<ByteBuffer>> onAnswer) {
         this.session = session;
         this.header = header;
         this.request = request;
@@ -53,10 +49,7 @@ final class WireCall {
      */
     void record(String name, Reply reply, Runnable then) {
         session.caller()
-                .record(
-                        "kafka " + key().name + " " + name,
-                        Problem.statusOf(reply.answer()),
-                        () -> attempt(then));
+                .record("kafka " + key().name + " " + name, Problem.statusOf(reply.answer()), () -> attempt(then));
     }
 
     /**
@@ -64,13 +57,12 @@ final class WireCall {
      */
     void record(List<String> names, List<Reply> replies, Runnable then) {
         int[] open = {names.size() + 1};
-        Runnable countDown =
-                () -> {
-                    open[0]--;
-                    if (open[0] == 0) {
-                        then.run();
-                    }
-                };
+        Runnable countDown = () -> {
+            open[0]--;
+            if (open[0] == 0) {
+                then.run();
+            }
+        };
         for (int i = 0; i < names.size(); i++) {
             record(names.get(i), replies.get(i), countDown);
         }
@@ -128,14 +120,13 @@ final class WireCall {
     /** Runs {@code part} if {@code reply} is a success; otherwise refuses the call. */
     void ifAccepted(Reply reply, Runnable part) {
         Errors error = WireErrors.of(reply.answer());
-        attempt(
-                () -> {
-                    if (error == Errors.NONE) {
-                        part.run();
-                    } else {
-                        refuse(error);
-                    }
-                });
+        attempt(() -> {
+            if (error == Errors.NONE) {
+                part.run();
+            } else {
+                refuse(error);
+            }
+        });
     }
 
     /** Runs a part of the call; an exception becomes an error response. */

@@ -43,12 +43,11 @@ final class WireConnection implements ClientPort.Client {
         this.apis = apis;
         this.calls = new CallQueue(this::serve);
         this.unread = new UnreadReplies(shared.replies());
-        this.session =
-                new WireSession(
-                        shared.callers(),
-                        socket.localAddress().hostAddress(),
-                        socket.localAddress().port(),
-                        socket.remoteAddress().hostAddress());
+        this.session = new WireSession(
+                shared.callers(),
+                socket.localAddress().hostAddress(),
+                socket.localAddress().port(),
+                socket.remoteAddress().hostAddress());
     }
 
     /** Begins to read. */
@@ -140,16 +139,12 @@ final class WireConnection implements ClientPort.Client {
     /** Queues a request, which keeps its memory until it is answered. */
     private void enqueue(ByteBuffer frame) {
         int held = room;
-        WireCall call =
-                apis.read(
-                        session,
-                        frame,
-                        answer -> {
-                            shared.room().release(held);
-                            send(answer);
-                            calls.answered();
-                            flow();
-                        });
+        WireCall call = apis.read(session, frame, answer -> {
+            shared.room().release(held);
+            send(answer);
+            calls.answered();
+            flow();
+        });
         room = 0;
         calls.add(call, frame.capacity());
     }
@@ -170,23 +165,16 @@ final class WireConnection implements ClientPort.Client {
         }
         int count = pieces.stream().mapToInt(ByteBuffer::remaining).sum();
         unread.add(count, System.nanoTime());
-        ByteBuf all =
-                socket.channelHandlerContext()
-                        .alloc()
-                        .ioBuffer(Integer.BYTES + count)
-                        .writeInt(count);
+        ByteBuf all = socket.channelHandlerContext()
+                .alloc()
+                .ioBuffer(Integer.BYTES + count)
+                .writeInt(count);
         pieces.forEach(
-                piece ->
-                        all.writeBytes(
-                                piece.array(),
-                                piece.arrayOffset() + piece.position(),
-                                piece.remaining()));
-        socket.writeMessage(all)
-                .onComplete(
-                        sent -> {
-                            unread.read(count, System.nanoTime());
-                            flow();
-                        });
+                piece -> all.writeBytes(piece.array(), piece.arrayOffset() + piece.position(), piece.remaining()));
+        socket.writeMessage(all).onComplete(sent -> {
+            unread.read(count, System.nanoTime());
+            flow();
+        });
     }
 
     private void flow() {

@@ -51,10 +51,6 @@ public interface WireNodes {
     default Reachable from(Address here) {
         Node node = new Node(1, here);
         return now().orElseGet(
-                        () ->
-                                new Reachable(
-                                        node,
-                                        List.of(node),
-                                        List.of(new Log(node, List.of(1), List.of(1)))));
+                        () -> new Reachable(node, List.of(node), List.of(new Log(node, List.of(1), List.of(1)))));
     }
 }

@@ -23,9 +23,7 @@ public record Address(String host, int port) {
      * @param protocol 1 or more, a number for each protocol
      */
     public SocketAddress socket(int protocol) {
-        return port == 0
-                ? SocketAddress.sharedRandomPort(protocol, host)
-                : SocketAddress.inetSocketAddress(port, host);
+        return port == 0 ? SocketAddress.sharedRandomPort(protocol, host) : SocketAddress.inetSocketAddress(port, host);
     }
 
     /**

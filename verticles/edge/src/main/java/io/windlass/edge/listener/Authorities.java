@@ -27,10 +27,7 @@ public final class Authorities {
         if (all.isEmpty()) {
             throw new IOException("it has no certificate");
         }
-        all.addAll(
-                List.of(
-                        ((X509TrustManager) factory(null).getTrustManagers()[0])
-                                .getAcceptedIssuers()));
+        all.addAll(List.of(((X509TrustManager) factory(null).getTrustManagers()[0]).getAcceptedIssuers()));
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
         for (int i = 0; i < all.size(); i++) {
@@ -41,8 +38,7 @@ public final class Authorities {
 
     /** A factory that trusts {@code store}, or the JVM's authorities if it is null. */
     private static TrustManagerFactory factory(KeyStore store) throws GeneralSecurityException {
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(store);
         return factory;
     }

@@ -59,40 +59,29 @@ public final class Certificates {
      * @param update {@code updateSSLOptions} of the server
      */
     public static Future<Void> show(
-            Vertx vertx,
-            Optional<TlsFiles> files,
-            BiFunction<ServerSSLOptions, Boolean, Future<Boolean>> update) {
+            Vertx vertx, Optional<TlsFiles> files, BiFunction<ServerSSLOptions, Boolean, Future<Boolean>> update) {
         return files.map(own -> of(vertx, own, update).watch()).orElse(Future.succeededFuture());
     }
 
     /** Creates the watcher for a server's certificate. */
-    static Certificates of(
-            Vertx vertx,
-            TlsFiles files,
-            BiFunction<ServerSSLOptions, Boolean, Future<Boolean>> update) {
+    static Certificates of(Vertx vertx, TlsFiles files, BiFunction<ServerSSLOptions, Boolean, Future<Boolean>> update) {
         return new Certificates(
                 vertx,
                 files.paths(),
-                contents ->
-                        files.pair(vertx, contents.get(0), contents.get(1))
-                                .compose(pair -> update.apply(TlsFiles.options(pair), true)));
+                contents -> files.pair(vertx, contents.get(0), contents.get(1))
+                        .compose(pair -> update.apply(TlsFiles.options(pair), true)));
     }
 
     /** Loads the files and reloads them on every change until the verticle is undeployed. */
     public Future<Void> watch() {
-        return read().compose(this::take)
-                .onSuccess(done -> vertx.setPeriodic(POLL_MILLIS, turn -> look()));
+        return read().compose(this::take).onSuccess(done -> vertx.setPeriodic(POLL_MILLIS, turn -> look()));
     }
 
     /** Reloads the files if they have changed. A missing file is assumed to be mid-replacement. */
     Future<Void> look() {
-        return read().compose(
-                        contents ->
-                                contents.equals(seen)
-                                        ? Future.succeededFuture()
-                                        : take(contents)
-                                                .onSuccess(done -> logReloaded(contents))
-                                                .onFailure(this::logRefused));
+        return read().compose(contents -> contents.equals(seen)
+                ? Future.succeededFuture()
+                : take(contents).onSuccess(done -> logReloaded(contents)).onFailure(this::logRefused));
     }
 
     private Future<List<Buffer>> read() {

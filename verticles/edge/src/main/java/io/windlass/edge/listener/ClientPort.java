@@ -62,21 +62,16 @@ public final class ClientPort<C extends ClientPort.Client> {
      * @param tls the certificate, which is read again when its files change
      * @param lookMillis the interval between timeout checks
      */
-    public Future<?> listen(
-            Vertx vertx, NetServerOptions options, Optional<TlsFiles> tls, long lookMillis) {
-        vertx.setPeriodic(
-                lookMillis,
-                turn -> {
-                    long nowNanos = System.nanoTime();
-                    forEach(client -> client.look(nowNanos));
-                });
+    public Future<?> listen(Vertx vertx, NetServerOptions options, Optional<TlsFiles> tls, long lookMillis) {
+        vertx.setPeriodic(lookMillis, turn -> {
+            long nowNanos = System.nanoTime();
+            forEach(client -> client.look(nowNanos));
+        });
         return vertx.createNetServer(options)
                 .connectHandler(this::opened)
                 .listen()
-                .compose(
-                        listening ->
-                                Certificates.show(vertx, tls, listening::updateSSLOptions)
-                                        .map(listening))
+                .compose(listening -> Certificates.show(vertx, tls, listening::updateSSLOptions)
+                        .map(listening))
                 .onSuccess(listening -> number = listening.actualPort());
     }
 
@@ -88,13 +83,10 @@ public final class ClientPort<C extends ClientPort.Client> {
      */
     public Future<Void> leave(Vertx vertx, Duration time, Consumer<C> end) {
         isLeaving = true;
-        return Leaving.within(
-                vertx,
-                time,
-                () -> {
-                    forEach(end);
-                    return clients.isEmpty();
-                });
+        return Leaving.within(vertx, time, () -> {
+            forEach(end);
+            return clients.isEmpty();
+        });
     }
 
     /** Applies {@code action} to a copy of the client set, so connections may close meanwhile. */
@@ -116,12 +108,11 @@ public final class ClientPort<C extends ClientPort.Client> {
         String address = socket.remoteAddress().hostAddress();
         boolean isAllowed = open.opened(address, bounds);
         clients.add(client);
-        socket.closeHandler(
-                gone -> {
-                    clients.remove(client);
-                    client.closed();
-                    open.closed(address);
-                });
+        socket.closeHandler(gone -> {
+            clients.remove(client);
+            client.closed();
+            open.closed(address);
+        });
         opener.accept(client, isAllowed);
     }
 }

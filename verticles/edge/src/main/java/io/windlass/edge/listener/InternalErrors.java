@@ -33,10 +33,8 @@ public final class InternalErrors {
     /** Outbound calls of partitions. */
     public static final InternalErrors EFFECT = new InternalErrors("effect");
 
-    private static final StackTraces TRACES =
-            new StackTraces(LoggerFactory.getLogger(InternalErrors.class));
-    private static final List<InternalErrors> ALL =
-            List.of(HTTP, BINARY, RESP, QUEUE, PEER, ROUTING, EFFECT);
+    private static final StackTraces TRACES = new StackTraces(LoggerFactory.getLogger(InternalErrors.class));
+    private static final List<InternalErrors> ALL = List.of(HTTP, BINARY, RESP, QUEUE, PEER, ROUTING, EFFECT);
 
     private final String part;
     private final LongAdder count = new LongAdder();

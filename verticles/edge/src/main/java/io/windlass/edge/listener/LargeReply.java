@@ -40,8 +40,7 @@ public final class LargeReply {
     public Unavailable refusal() {
         return new Unavailable(
                 isRead ? Unavailable.Reason.OVERLOADED : Unavailable.Reason.OUTCOME_UNKNOWN,
-                "too many large answers wait for their clients: retry; if it lasts, "
-                        + pool.shortage());
+                "too many large answers wait for their clients: retry; if it lasts, " + pool.shortage());
     }
 
     /** Returns all that is held; may be called again. */

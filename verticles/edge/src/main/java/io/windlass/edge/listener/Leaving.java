@@ -20,15 +20,12 @@ public final class Leaving {
     public static Future<Void> within(Vertx vertx, Duration time, BooleanSupplier haveLeft) {
         Promise<Void> left = Promise.promise();
         long endNanos = System.nanoTime() + time.toNanos();
-        vertx.setPeriodic(
-                1,
-                PERIOD_MILLIS,
-                turn -> {
-                    if (haveLeft.getAsBoolean() || System.nanoTime() - endNanos > 0) {
-                        vertx.cancelTimer(turn);
-                        left.tryComplete();
-                    }
-                });
+        vertx.setPeriodic(1, PERIOD_MILLIS, turn -> {
+            if (haveLeft.getAsBoolean() || System.nanoTime() - endNanos > 0) {
+                vertx.cancelTimer(turn);
+                left.tryComplete();
+            }
+        });
         return left.future();
     }
 }

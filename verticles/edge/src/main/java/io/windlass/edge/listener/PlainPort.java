@@ -14,12 +14,11 @@ public final class PlainPort {
      * @param tls the certificate and key, if the port requires TLS
      */
     public static NetServerOptions options(Address address, int protocol, Optional<TlsFiles> tls) {
-        NetServerOptions options =
-                new NetServerOptions()
-                        .setHost(address.host())
-                        .setPort(address.sharedPort(protocol))
-                        .setTcpKeepAlive(true)
-                        .setTcpNoDelay(true);
+        NetServerOptions options = new NetServerOptions()
+                .setHost(address.host())
+                .setPort(address.sharedPort(protocol))
+                .setTcpKeepAlive(true)
+                .setTcpNoDelay(true);
         tls.ifPresent(files -> files.secure(options));
         return options;
     }

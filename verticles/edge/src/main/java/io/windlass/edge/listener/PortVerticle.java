@@ -28,11 +28,7 @@ public final class PortVerticle<C extends ClientPort.Client> extends VerticleBas
      * @param leave closes a connection at shutdown if it has no work left
      */
     public PortVerticle(
-            ClientPort<C> port,
-            NetServerOptions options,
-            Optional<TlsFiles> tls,
-            Duration grace,
-            Consumer<C> leave) {
+            ClientPort<C> port, NetServerOptions options, Optional<TlsFiles> tls, Duration grace, Consumer<C> leave) {
         this.port = port;
         this.options = options;
         this.tls = tls;

@@ -23,9 +23,7 @@ public final class SlowClients {
 
     /** Closes a connection; called on its event loop. */
     public static void close(Channel channel) {
-        LOG.warn(
-                "closed the connection of {}: it did not read its responses",
-                channel.remoteAddress());
+        LOG.warn("closed the connection of {}: it did not read its responses", channel.remoteAddress());
         CLOSED.increment();
         // A close through Vert.x would wait until the client has read everything.
         channel.unsafe().close(channel.voidPromise());

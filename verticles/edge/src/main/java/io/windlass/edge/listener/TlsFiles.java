@@ -30,21 +30,15 @@ public record TlsFiles(String certificate, String key) {
      * Builds Vert.x options from the files' contents; fails if the key does not match the
      * certificate.
      */
-    public Future<PemKeyCertOptions> pair(
-            Vertx vertx, Buffer certificateContent, Buffer keyContent) {
+    public Future<PemKeyCertOptions> pair(Vertx vertx, Buffer certificateContent, Buffer keyContent) {
         PemKeyCertOptions pair =
                 new PemKeyCertOptions().addCertValue(certificateContent).addKeyValue(keyContent);
-        return vertx.executeBlocking(
-                () -> {
-                    if (KeyMatch.fits(vertx, pair)) {
-                        return pair;
-                    }
-                    throw new IOException(
-                            "the key in "
-                                    + key
-                                    + " is not that of the certificate in "
-                                    + certificate);
-                });
+        return vertx.executeBlocking(() -> {
+            if (KeyMatch.fits(vertx, pair)) {
+                return pair;
+            }
+            throw new IOException("the key in " + key + " is not that of the certificate in " + certificate);
+        });
     }
 
     /** The paths of the files. */

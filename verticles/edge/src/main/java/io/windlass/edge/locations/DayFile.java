@@ -61,11 +61,7 @@ final class DayFile implements Closeable {
     /** Opens or creates a file for reading and writing. */
     static DayFile open(Path file) throws IOException {
         FileChannel channel =
-                FileChannel.open(
-                        file,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE);
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         DayFile day = new DayFile(channel);
         day.end = channel.size();
         if (day.end < HEADER_BYTES) {
@@ -97,16 +93,12 @@ final class DayFile implements Closeable {
             int whole = at == 0 ? HEADER_BYTES : 0;
             wanted = COPY_BYTES;
             while (whole + HEAD_BYTES <= length) {
-                long bytes =
-                        HEAD_BYTES
-                                + STEP_BYTES
-                                        * Integer.toUnsignedLong(block.getInt(whole + CRC_BYTES));
+                long bytes = HEAD_BYTES + STEP_BYTES * Integer.toUnsignedLong(block.getInt(whole + CRC_BYTES));
                 if (whole + bytes > length) {
                     wanted = Math.min(RECORD_BYTES_MAX, Math.max(wanted, bytes));
                     break;
                 }
-                if (!hasValidChecksum(
-                        Arrays.copyOfRange(block.array(), whole, whole + (int) bytes))) {
+                if (!hasValidChecksum(Arrays.copyOfRange(block.array(), whole, whole + (int) bytes))) {
                     break;
                 }
                 whole += (int) bytes;
@@ -153,8 +145,7 @@ final class DayFile implements Closeable {
      * @param countMax the approximate limit of records plus steps
      * @return the offset of the next record, or {@link #NONE} at the end
      */
-    long follow(long from, int countMax, BiConsumer<Id128, Trails.Location> reader)
-            throws IOException {
+    long follow(long from, int countMax, BiConsumer<Id128, Trails.Location> reader) throws IOException {
         long at = Math.max(from, HEADER_BYTES);
         for (int count = 0; count < countMax && at < end; count++) {
             Entry entry = entry(at);

@@ -24,8 +24,9 @@ final class DayIndex {
 
     /** Writes the index atomically. */
     static void write(Path file, Map<Id128, Long> lastRecords) throws IOException {
-        List<Map.Entry<Id128, Long>> sorted =
-                lastRecords.entrySet().stream().sorted(Map.Entry.comparingByKey(ORDER)).toList();
+        List<Map.Entry<Id128, Long>> sorted = lastRecords.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(ORDER))
+                .toList();
         Sink sink = new Sink(Math.max(1, sorted.size() * ENTRY_BYTES));
         sorted.forEach(entry -> sink.u128(entry.getKey()).u64(entry.getValue()));
         Path draft = file.resolveSibling(file.getFileName() + ".draft");
@@ -42,8 +43,7 @@ final class DayIndex {
             while (low <= high) {
                 long middle = (low + high) / 2;
                 entry.clear();
-                while (entry.hasRemaining()
-                        && channel.read(entry, middle * ENTRY_BYTES + entry.position()) > 0) {
+                while (entry.hasRemaining() && channel.read(entry, middle * ENTRY_BYTES + entry.position()) > 0) {
                     // Repeat after a partial read.
                 }
                 int order = ORDER.compare(new Id128(entry.getLong(0), entry.getLong(8)), thing);

@@ -29,11 +29,7 @@ final class PartitionTrails implements ReplicaLink {
     private volatile long usedNanos = System.nanoTime();
 
     /** Opens the directory, and begins anew if it is partial. Blocks. */
-    PartitionTrails(
-            int partition,
-            ReplicaLink link,
-            Path directory,
-            Function<ReplicaLink, TrailStore> opener)
+    PartitionTrails(int partition, ReplicaLink link, Path directory, Function<ReplicaLink, TrailStore> opener)
             throws IOException {
         this.partition = partition;
         this.link = link;
@@ -106,7 +102,9 @@ final class PartitionTrails implements ReplicaLink {
 
     @Override
     public void send(String node, List<byte[]> message) {
-        link.send(node, Stream.concat(Stream.of(head(partition)), message.stream()).toList());
+        link.send(
+                node,
+                Stream.concat(Stream.of(head(partition)), message.stream()).toList());
     }
 
     @Override

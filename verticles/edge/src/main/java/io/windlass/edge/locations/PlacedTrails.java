@@ -64,25 +64,18 @@ public final class PlacedTrails implements Trails {
     }
 
     private void later(Vertx vertx) {
-        vertx.setTimer(
-                TURN_MILLIS,
-                timer -> {
-                    if (isClosed) {
-                        return;
-                    }
-                    vertx.executeBlocking(this::turn, false)
-                            .onFailure(
-                                    problem ->
-                                            LOG.error(
-                                                    "histories cannot move: {}",
-                                                    problem.toString()))
-                            .onComplete(
-                                    done -> {
-                                        if (!isClosed) {
-                                            later(vertx);
-                                        }
-                                    });
-                });
+        vertx.setTimer(TURN_MILLIS, timer -> {
+            if (isClosed) {
+                return;
+            }
+            vertx.executeBlocking(this::turn, false)
+                    .onFailure(problem -> LOG.error("histories cannot move: {}", problem.toString()))
+                    .onComplete(done -> {
+                        if (!isClosed) {
+                            later(vertx);
+                        }
+                    });
+        });
     }
 
     private synchronized Void turn() throws IOException {
@@ -93,11 +86,7 @@ public final class PlacedTrails implements Trails {
             if (!stores.containsKey(partition) && (isHere || Files.isDirectory(own))) {
                 stores.put(
                         partition,
-                        new PartitionTrails(
-                                partition,
-                                link,
-                                own,
-                                wire -> opener.apply(peers(wire, partition), own)));
+                        new PartitionTrails(partition, link, own, wire -> opener.apply(peers(wire, partition), own)));
             }
             PartitionTrails trails = stores.get(partition);
             if (isHere) {
@@ -122,12 +111,9 @@ public final class PlacedTrails implements Trails {
         return new TrailPeers(
                 wire,
                 () -> places.otherReplicas(partition),
-                () ->
-                        Stream.concat(
-                                        places.otherReplicas(partition).stream(),
-                                        places.others().stream())
-                                .distinct()
-                                .toList());
+                () -> Stream.concat(places.otherReplicas(partition).stream(), places.others().stream())
+                        .distinct()
+                        .toList());
     }
 
     private void received(String node, byte[] bytes) {
@@ -137,10 +123,7 @@ public final class PlacedTrails implements Trails {
         PartitionTrails trails = stores.get(partition);
         if (trails == null || !trails.take(node, message)) {
             TrailCatchUp.refusal(message)
-                    .ifPresent(
-                            none ->
-                                    link.send(
-                                            node, List.of(PartitionTrails.head(partition), none)));
+                    .ifPresent(none -> link.send(node, List.of(PartitionTrails.head(partition), none)));
         }
     }
 
@@ -148,7 +131,8 @@ public final class PlacedTrails implements Trails {
     public void add(Thing thing, Location step) {
         PartitionTrails trails = stores.isEmpty() ? null : stores.get(places.of(thing));
         // A node without a placement has such a directory from the backup of a placed cluster.
-        boolean isPlaced = trails != null && !places.replicas().apply(places.of(thing)).isEmpty();
+        boolean isPlaced =
+                trails != null && !places.replicas().apply(places.of(thing)).isEmpty();
         (isPlaced ? trails.store() : common).add(thing, step);
     }
 
@@ -156,8 +140,7 @@ public final class PlacedTrails implements Trails {
     public Optional<Trails> of(Thing thing) {
         int partition = places.of(thing);
         PartitionTrails trails = stores.get(partition);
-        boolean isWhole =
-                trails == null ? places.replicas().apply(partition).isEmpty() : trails.isWhole();
+        boolean isWhole = trails == null ? places.replicas().apply(partition).isEmpty() : trails.isWhole();
         return isWhole ? Optional.of(this) : Optional.empty();
     }
 
@@ -169,50 +152,30 @@ public final class PlacedTrails implements Trails {
     /** A key does not tell its partition, so all stores are asked; each finds it in one step. */
     @Override
     public void read(
-            Id128 thing,
-            long fromNanos,
-            long toNanos,
-            int countMax,
-            Consumer<Optional<List<Location>>> onRead) {
-        List<Future<Optional<List<Location>>>> parts =
-                all().stream()
-                        .map(
-                                store ->
-                                        Future.<Optional<List<Location>>>future(
-                                                part ->
-                                                        store.read(
-                                                                thing,
-                                                                fromNanos,
-                                                                toNanos,
-                                                                countMax,
-                                                                part::complete)))
-                        .toList();
+            Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
+        List<Future<Optional<List<Location>>>> parts = all().stream()
+                .map(store -> Future.<Optional<List<Location>>>future(
+                        part -> store.read(thing, fromNanos, toNanos, countMax, part::complete)))
+                .toList();
         Future.all(parts)
-                .onSuccess(
-                        done ->
-                                onRead.accept(
-                                        merge(
-                                                parts.stream().map(Future::result).toList(),
-                                                countMax)));
+                .onSuccess(done ->
+                        onRead.accept(merge(parts.stream().map(Future::result).toList(), countMax)));
     }
 
-    private static Optional<List<Location>> merge(
-            List<Optional<List<Location>>> parts, int countMax) {
+    private static Optional<List<Location>> merge(List<Optional<List<Location>>> parts, int countMax) {
         if (parts.stream().anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        return Optional.of(
-                parts.stream()
-                        .flatMap(part -> part.orElseThrow().stream())
-                        .distinct()
-                        .sorted(TrailFiles.OLDEST_FIRST)
-                        .limit(countMax)
-                        .toList());
+        return Optional.of(parts.stream()
+                .flatMap(part -> part.orElseThrow().stream())
+                .distinct()
+                .sorted(TrailFiles.OLDEST_FIRST)
+                .limit(countMax)
+                .toList());
     }
 
     private List<TrailStore> all() {
-        return Stream.concat(
-                        Stream.of(common), stores.values().stream().map(PartitionTrails::store))
+        return Stream.concat(Stream.of(common), stores.values().stream().map(PartitionTrails::store))
                 .toList();
     }
 

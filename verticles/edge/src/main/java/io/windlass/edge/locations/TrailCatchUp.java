@@ -81,10 +81,9 @@ final class TrailCatchUp {
         if (!isActive || clock.getAsLong() - requestedNanos < TIMEOUT_NANOS) {
             return;
         }
-        List<String> open =
-                peers.sources().get().stream()
-                        .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
-                        .toList();
+        List<String> open = peers.sources().get().stream()
+                .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
+                .toList();
         if (count > 0 && attempts >= ATTEMPTS_MAX) {
             end();
         } else if (!open.isEmpty()) {
@@ -102,10 +101,7 @@ final class TrailCatchUp {
         isActive = false;
         isDone = true;
         if (count > 0) {
-            LOG.info(
-                    "{} has sent {} locations that arrived while this node was down",
-                    source,
-                    count);
+            LOG.info("{} has sent {} locations that arrived while this node was down", source, count);
         }
     }
 
@@ -122,17 +118,13 @@ final class TrailCatchUp {
     void received(String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
         if (message.remaining() == REQUEST_BYTES) {
             long since = message.u64();
-            parts.read(
-                    TrailPlace.read(message),
-                    since,
-                    answer -> peers.link().send(node, List.of(answer.toBytes())));
+            parts.read(TrailPlace.read(message), since, answer -> peers.link().send(node, List.of(answer.toBytes())));
         } else if (message.remaining() % TrailPeers.STEP_BYTES == TrailPlace.BYTES) {
             answered(node, message, receiver);
         }
     }
 
-    private synchronized void answered(
-            String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
+    private synchronized void answered(String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
         if (!isActive || !node.equals(source)) {
             return;
         }
@@ -146,10 +138,8 @@ final class TrailCatchUp {
         // A peer that is new or was also down has no steps, so another is tried.
         finished.add(node);
         requestedNanos = 0;
-        boolean isAnyLeft =
-                peers.sources().get().stream()
-                        .anyMatch(
-                                name -> !finished.contains(name) && peers.link().isReachable(name));
+        boolean isAnyLeft = peers.sources().get().stream()
+                .anyMatch(name -> !finished.contains(name) && peers.link().isReachable(name));
         if (count > 0 || (!isAnyLeft && finished.containsAll(peers.replicas().get()))) {
             end();
         } else {

@@ -21,8 +21,7 @@ public final class TrailCopy {
      * Copies every day of a directory up to its last whole record. The indexes are not copied: a
      * node makes them when it needs them.
      */
-    public static void copy(ReadableDisk disk, String directory, CopyTarget target)
-            throws IOException {
+    public static void copy(ReadableDisk disk, String directory, CopyTarget target) throws IOException {
         for (String day : disk.list(directory)) {
             String path = directory + "/" + day;
             if (day.endsWith(TrailFiles.TRAIL)) {

@@ -24,8 +24,7 @@ final class TrailFiles implements Closeable {
 
     /** Also deduplicates, because the same step may arrive from two nodes. */
     static final Comparator<Trails.Location> OLDEST_FIRST =
-            Comparator.comparingLong(Trails.Location::timeNanos)
-                    .thenComparing(Trails.Location::place);
+            Comparator.comparingLong(Trails.Location::timeNanos).thenComparing(Trails.Location::place);
 
     /** The number of days for which an offline device may buffer steps. */
     private static final int LATE_DAYS = 7;
@@ -61,8 +60,7 @@ final class TrailFiles implements Closeable {
     }
 
     /** Returns up to {@code countMax} steps of {@code thing} in a time range, oldest first. */
-    List<Trails.Location> read(Id128 thing, long fromNanos, long toNanos, int countMax)
-            throws IOException {
+    List<Trails.Location> read(Id128 thing, long fromNanos, long toNanos, int countMax) throws IOException {
         TreeSet<Trails.Location> oldest = new TreeSet<>(OLDEST_FIRST);
         // Steps arrive late but never early, so a day's steps are in its file or a later one.
         for (LocalDate day : daysFrom(day(fromNanos))) {
@@ -73,18 +71,14 @@ final class TrailFiles implements Closeable {
             visit(
                     day,
                     thing,
-                    (file, last) ->
-                            file.read(
-                                    last,
-                                    step -> {
-                                        if (step.timeNanos() >= fromNanos
-                                                && step.timeNanos() < toNanos) {
-                                            oldest.add(step);
-                                        }
-                                        if (oldest.size() > countMax) {
-                                            oldest.pollLast();
-                                        }
-                                    }));
+                    (file, last) -> file.read(last, step -> {
+                        if (step.timeNanos() >= fromNanos && step.timeNanos() < toNanos) {
+                            oldest.add(step);
+                        }
+                        if (oldest.size() > countMax) {
+                            oldest.pollLast();
+                        }
+                    }));
         }
         return List.copyOf(oldest);
     }
@@ -94,11 +88,7 @@ final class TrailFiles implements Closeable {
      *
      * @return the cursor for the next call
      */
-    TrailPlace follow(
-            TrailPlace from,
-            long sinceNanos,
-            int countMax,
-            BiConsumer<Id128, Trails.Location> reader)
+    TrailPlace follow(TrailPlace from, long sinceNanos, int countMax, BiConsumer<Id128, Trails.Location> reader)
             throws IOException {
         LocalDate first = LocalDate.ofEpochDay(from.day());
         LocalDate since = day(sinceNanos);
@@ -108,12 +98,11 @@ final class TrailFiles implements Closeable {
         }
         LocalDate day = all.get(0);
         long at = day.equals(first) ? from.at() : DayFile.NONE;
-        BiConsumer<Id128, Trails.Location> wanted =
-                (thing, step) -> {
-                    if (step.timeNanos() >= sinceNanos) {
-                        reader.accept(thing, step);
-                    }
-                };
+        BiConsumer<Id128, Trails.Location> wanted = (thing, step) -> {
+            if (step.timeNanos() >= sinceNanos) {
+                reader.accept(thing, step);
+            }
+        };
         long next;
         if (open.isPresent() && day.equals(today)) {
             next = open.get().follow(at, countMax, wanted);
@@ -128,9 +117,7 @@ final class TrailFiles implements Closeable {
         if (next != DayFile.NONE) {
             return new TrailPlace((int) day.toEpochDay(), next);
         }
-        return all.size() > 1
-                ? new TrailPlace((int) all.get(1).toEpochDay(), DayFile.NONE)
-                : TrailPlace.END;
+        return all.size() > 1 ? new TrailPlace((int) all.get(1).toEpochDay(), DayFile.NONE) : TrailPlace.END;
     }
 
     /** The time since which steps may be missing because this node did not run. */

@@ -14,16 +14,16 @@ import java.util.function.IntFunction;
  * @param replicas the nodes that have a partition or are getting it; none without a placement
  */
 public record TrailHolders(
-        String self,
-        List<String> others,
-        List<Integer> partitions,
-        IntFunction<List<String>> replicas) {
+        String self, List<String> others, List<Integer> partitions, IntFunction<List<String>> replicas) {
     int of(Trails.Thing thing) {
-        return partitions.get(
-                Route.of(thing.tenant(), thing.name()).partition(partitions.size()).orElseThrow());
+        return partitions.get(Route.of(thing.tenant(), thing.name())
+                .partition(partitions.size())
+                .orElseThrow());
     }
 
     List<String> otherReplicas(int partition) {
-        return replicas.apply(partition).stream().filter(node -> !node.equals(self)).toList();
+        return replicas.apply(partition).stream()
+                .filter(node -> !node.equals(self))
+                .toList();
     }
 }

@@ -20,8 +20,7 @@ import java.util.function.Supplier;
  * @param replicas the other nodes that keep these steps
  * @param sources the other nodes that may have them, in the order in which they are asked
  */
-public record TrailPeers(
-        ReplicaLink link, Supplier<List<String>> replicas, Supplier<List<String>> sources) {
+public record TrailPeers(ReplicaLink link, Supplier<List<String>> replicas, Supplier<List<String>> sources) {
     /** Peers that all keep all steps. */
     public TrailPeers(ReplicaLink link, List<String> names) {
         this(link, () -> names, () -> names);
@@ -32,15 +31,14 @@ public record TrailPeers(
 
     /** Passes replicated steps to {@code receiver} and all other messages to {@code catchUp}. */
     void open(TrailCatchUp catchUp, BiConsumer<Id128, Trails.Location> receiver) {
-        link.open(
-                (node, message) -> {
-                    Source source = new Source(message);
-                    if (message.length % STEP_BYTES == 0) {
-                        read(source, receiver);
-                    } else {
-                        catchUp.received(node, source, receiver);
-                    }
-                });
+        link.open((node, message) -> {
+            Source source = new Source(message);
+            if (message.length % STEP_BYTES == 0) {
+                read(source, receiver);
+            } else {
+                catchUp.received(node, source, receiver);
+            }
+        });
     }
 
     /** Reads all complete steps in {@code source}. */

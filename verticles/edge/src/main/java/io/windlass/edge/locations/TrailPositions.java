@@ -60,20 +60,15 @@ public record TrailPositions(Trails trails, Clock clock, long freshNanos) implem
         }
 
         private void read(Trails.Thing thing, long fromNanos) {
-            trails.read(
-                    thing.key(),
-                    fromNanos,
-                    Long.MAX_VALUE,
-                    PAGE,
-                    read -> {
-                        List<Trails.Location> steps = read.orElse(List.of());
-                        Optional<Trails.Location> last = steps.stream().reduce((one, next) -> next);
-                        if (steps.size() == PAGE && last.get().timeNanos() > fromNanos) {
-                            read(thing, last.get().timeNanos());
-                        } else {
-                            loaded.add(new Loaded(thing, last));
-                        }
-                    });
+            trails.read(thing.key(), fromNanos, Long.MAX_VALUE, PAGE, read -> {
+                List<Trails.Location> steps = read.orElse(List.of());
+                Optional<Trails.Location> last = steps.stream().reduce((one, next) -> next);
+                if (steps.size() == PAGE && last.get().timeNanos() > fromNanos) {
+                    read(thing, last.get().timeNanos());
+                } else {
+                    loaded.add(new Loaded(thing, last));
+                }
+            });
         }
 
         @Override

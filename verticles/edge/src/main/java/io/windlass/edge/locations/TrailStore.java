@@ -73,13 +73,7 @@ public final class TrailStore implements Trails {
      * @param days how long steps are kept
      */
     public TrailStore(
-            Vertx vertx,
-            Clock clock,
-            TrailPeers peers,
-            Path directory,
-            int days,
-            Room room,
-            TrailMeters meters) {
+            Vertx vertx, Clock clock, TrailPeers peers, Path directory, int days, Room room, TrailMeters meters) {
         this.vertx = vertx;
         this.meters = meters;
         this.waitingMax = room.waitingBytes() / STEP_BYTES;
@@ -89,29 +83,24 @@ public final class TrailStore implements Trails {
         this.worker = vertx.createSharedWorkerExecutor("trails", 1);
         this.catchUp = new TrailCatchUp(peers, clock::epochNanos, this::read);
         // Must precede the first write, which changes the file's modification time.
-        worker.executeBlocking(() -> files.missingSince(clock.epochNanos()))
-                .onSuccess(catchUp::begin);
+        worker.executeBlocking(() -> files.missingSince(clock.epochNanos())).onSuccess(catchUp::begin);
         peers.open(catchUp, (thing, step) -> add(new Added(thing, step, false)));
-        timers.add(
-                vertx.setPeriodic(
-                        WRITE_MILLIS,
-                        timer -> {
-                            waitingMax = room.waitingBytes() / STEP_BYTES;
-                            catchUp.turn();
-                            if (waitingCount.get() > 0) {
-                                run(() -> null);
-                            }
-                        }));
+        timers.add(vertx.setPeriodic(WRITE_MILLIS, timer -> {
+            waitingMax = room.waitingBytes() / STEP_BYTES;
+            catchUp.turn();
+            if (waitingCount.get() > 0) {
+                run(() -> null);
+            }
+        }));
         // A separate timer, so that files expire even if no steps arrive.
         timers.add(vertx.setPeriodic(WRITE_MILLIS, EXPIRE_MILLIS, timer -> expire()));
     }
 
     private void expire() {
-        run(
-                () -> {
-                    files.expire(clock.epochNanos());
-                    return null;
-                });
+        run(() -> {
+            files.expire(clock.epochNanos());
+            return null;
+        });
     }
 
     /** Whether it has fetched what it missed before its start. */
@@ -135,20 +124,15 @@ public final class TrailStore implements Trails {
 
     @Override
     public void erase(Id128 thing, long untilNanos) {
-        run(
-                () -> {
-                    files.erase(thing, untilNanos);
-                    return null;
-                });
+        run(() -> {
+            files.erase(thing, untilNanos);
+            return null;
+        });
     }
 
     @Override
     public void read(
-            Id128 thing,
-            long fromNanos,
-            long toNanos,
-            int countMax,
-            Consumer<Optional<List<Location>>> onRead) {
+            Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
         run(() -> files.read(thing, fromNanos, toNanos, countMax))
                 .onComplete(read -> onRead.accept(Optional.ofNullable(read.result())));
     }
@@ -156,17 +140,11 @@ public final class TrailStore implements Trails {
     /** Reads a part of the files for another node. */
     private void read(TrailPlace from, long sinceNanos, Consumer<Sink> onRead) {
         Sink answer = new Sink(0);
-        run(() ->
-                        files.follow(
-                                from,
-                                sinceNanos,
-                                PART,
-                                (thing, step) -> TrailPeers.write(thing, step, answer)))
-                .onSuccess(
-                        next -> {
-                            next.write(answer);
-                            onRead.accept(answer);
-                        });
+        run(() -> files.follow(from, sinceNanos, PART, (thing, step) -> TrailPeers.write(thing, step, answer)))
+                .onSuccess(next -> {
+                    next.write(answer);
+                    onRead.accept(answer);
+                });
     }
 
     /** Flushes the queued steps and closes the files. */
@@ -181,11 +159,10 @@ public final class TrailStore implements Trails {
 
     /** Runs {@code work} on the worker after flushing the queued steps. */
     private <T> Future<T> run(Work<T> work) {
-        return worker.executeBlocking(
-                        () -> {
-                            write();
-                            return work.run();
-                        })
+        return worker.executeBlocking(() -> {
+                    write();
+                    return work.run();
+                })
                 .onFailure(this::failed);
     }
 

@@ -14,8 +14,7 @@ public interface Abandonable {
 
     /** Calls {@link #watch} if a request was read. */
     static Read<Request> watched(Read<Request> read, BooleanSupplier hasLeft) {
-        if (read instanceof Read.Good<Request> good
-                && good.value() instanceof Abandonable request) {
+        if (read instanceof Read.Good<Request> good && good.value() instanceof Abandonable request) {
             request.watch(hasLeft);
         }
         return read;

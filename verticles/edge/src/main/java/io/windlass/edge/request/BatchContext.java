@@ -18,9 +18,8 @@ import java.util.Optional;
 public record BatchContext(Caller caller, List<String> path, Optional<Permission> item) {
     /** Refuses an item that the caller has no right to. */
     Read<Request> allowed(Request request) {
-        Optional<String> refusal = item.isEmpty() ? Optional.empty() : item.get().refusal(request);
-        return refusal.isEmpty()
-                ? Read.good(request)
-                : Read.bad(Malformed.FORBIDDEN, "", refusal.get());
+        Optional<String> refusal =
+                item.isEmpty() ? Optional.empty() : item.get().refusal(request);
+        return refusal.isEmpty() ? Read.good(request) : Read.bad(Malformed.FORBIDDEN, "", refusal.get());
     }
 }

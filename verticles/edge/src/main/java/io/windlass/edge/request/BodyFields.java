@@ -20,10 +20,9 @@ final class BodyFields {
     private final JsonValues.Names serialized;
 
     private BodyFields(List<Field<?>> fields, Predicate<Field<?>> isMember) {
-        places =
-                IntStream.range(0, fields.size())
-                        .filter(i -> isMember.test(fields.get(i)))
-                        .toArray();
+        places = IntStream.range(0, fields.size())
+                .filter(i -> isMember.test(fields.get(i)))
+                .toArray();
         names = IntStream.of(places).mapToObj(i -> fields.get(i).name()).toArray(String[]::new);
         serialized = new JsonValues.Names(names);
     }
@@ -61,9 +60,7 @@ final class BodyFields {
             if (found == JsonValues.END) {
                 return true;
             }
-            if (found == JsonValues.STRANGE
-                    || texts.isSet(places[found])
-                    || !in.text(texts, places[found])) {
+            if (found == JsonValues.STRANGE || texts.isSet(places[found]) || !in.text(texts, places[found])) {
                 return false;
             }
             guess = found + 1 < places.length ? found + 1 : 0;
@@ -85,8 +82,7 @@ final class BodyFields {
         }
     }
 
-    private Optional<String> read(JsonValues in, Optional<String> first, Object[] raws)
-            throws IOException {
+    private Optional<String> read(JsonValues in, Optional<String> first, Object[] raws) throws IOException {
         Optional<String> unknown = Optional.empty();
         int guess = 0;
         for (Optional<String> name = first; name.isPresent(); name = in.nextName()) {

@@ -28,16 +28,11 @@ import java.util.function.Consumer;
  * @param service executes them
  */
 public record EndpointCall<S>(
-        Feature<S> feature,
-        Endpoint<S> endpoint,
-        RequestReader reader,
-        Permission permission,
-        Service service) {
+        Feature<S> feature, Endpoint<S> endpoint, RequestReader reader, Permission permission, Service service) {
     private static final Set<String> AUDITED = Set.of("id", "name", "board", "tenant", "grants");
 
     /** Creates the call with a new {@link RequestReader}. */
-    public static <S> EndpointCall<S> of(
-            Feature<S> feature, Endpoint<S> endpoint, Service service) {
+    public static <S> EndpointCall<S> of(Feature<S> feature, Endpoint<S> endpoint, Service service) {
         return new EndpointCall<>(
                 feature,
                 endpoint,
@@ -57,12 +52,8 @@ public record EndpointCall<S>(
      * Returns a problem if the endpoint writes and is overloaded; checked before reading the body.
      */
     public Optional<Problem> refusal() {
-        boolean submits =
-                endpoint.verb() instanceof Verb.Submit<S>
-                        || endpoint.verb() instanceof Verb.Prepare<S>;
-        return submits && service.isFull(feature)
-                ? Optional.of(Problem.OVERLOADED)
-                : Optional.empty();
+        boolean submits = endpoint.verb() instanceof Verb.Submit<S> || endpoint.verb() instanceof Verb.Prepare<S>;
+        return submits && service.isFull(feature) ? Optional.of(Problem.OVERLOADED) : Optional.empty();
     }
 
     /**
@@ -79,21 +70,17 @@ public record EndpointCall<S>(
             return refusal.map(Gate::forbidden);
         }
         Consumer<Reply> shown =
-                permission.mayRead(request)
-                        ? onReply
-                        : reply -> onReply.accept(WithoutReadFields.of(reply));
-        boolean isAudited =
-                endpoint.method() != Endpoint.Method.GET && permission.isAudited(request);
+                permission.mayRead(request) ? onReply : reply -> onReply.accept(WithoutReadFields.of(reply));
+        boolean isAudited = endpoint.method() != Endpoint.Method.GET && permission.isAudited(request);
         service.call(
                 feature,
                 endpoint.verb(),
                 request,
                 isAudited
-                        ? reply ->
-                                caller.record(
-                                        action(request) + created(reply.answer()),
-                                        Problem.statusOf(reply.answer()),
-                                        () -> shown.accept(reply))
+                        ? reply -> caller.record(
+                                action(request) + created(reply.answer()),
+                                Problem.statusOf(reply.answer()),
+                                () -> shown.accept(reply))
                         : shown);
         return Optional.empty();
     }
@@ -117,10 +104,9 @@ public record EndpointCall<S>(
             if (field.place() == Field.Place.PATH) {
                 Object value = request.get(field);
                 String text = value instanceof CommandId id ? id.words() : value.toString();
-                path =
-                        path.replace(
-                                "{" + field.name() + "}",
-                                text.replace("%", "%25").replace("/", "%2F").replace("{", "%7B"));
+                path = path.replace(
+                        "{" + field.name() + "}",
+                        text.replace("%", "%25").replace("/", "%2F").replace("{", "%7B"));
             }
         }
         return endpoint.method() + " " + path;

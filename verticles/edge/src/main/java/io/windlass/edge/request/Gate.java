@@ -18,11 +18,9 @@ public final class Gate {
     public static Optional<Problem> refuse(Caller caller, String path, String query) {
         return caller.reach().covers(path, query)
                 ? Optional.empty()
-                : Optional.of(
-                        forbidden(
-                                "the token is for "
-                                        + String.join(" and ", caller.reach().places())
-                                        + " only"));
+                : Optional.of(forbidden("the token is for "
+                        + String.join(" and ", caller.reach().places())
+                        + " only"));
     }
 
     /** Charges the caller's quota; returns a problem if it is exhausted or a grant is missing. */
@@ -39,8 +37,6 @@ public final class Gate {
     /** Charges the caller's quota; returns a problem if it is exhausted. */
     public static Optional<Problem> checkRate(Caller caller) {
         long nanos = caller.quota().take();
-        return nanos == 0
-                ? Optional.empty()
-                : Optional.of(Problem.rateLimited((nanos - 1) / NANOS_PER_SECOND + 1));
+        return nanos == 0 ? Optional.empty() : Optional.of(Problem.rateLimited((nanos - 1) / NANOS_PER_SECOND + 1));
     }
 }

@@ -48,11 +48,7 @@ public final class ItemPacker<S> {
     public static <S> Optional<ItemPacker<S>> of(
             Published published, Verb.Batch<S> batch, RequestReader reader, BatchContext context) {
         return published.isOpen() && context.item().isEmpty()
-                ? batch.packing()
-                        .map(
-                                opener ->
-                                        new ItemPacker<>(
-                                                reader, context, batch.submit(), opener, published))
+                ? batch.packing().map(opener -> new ItemPacker<>(reader, context, batch.submit(), opener, published))
                 : Optional.empty();
     }
 
@@ -71,8 +67,7 @@ public final class ItemPacker<S> {
         if (isTexts && !in.hasTrouble() && packing.add()) {
             outcomes.add();
         } else {
-            addUnusual(
-                    isTexts ? reader.item(context, in, texts) : reader.itemOn(context, in, texts));
+            addUnusual(isTexts ? reader.item(context, in, texts) : reader.itemOn(context, in, texts));
         }
     }
 
@@ -90,8 +85,7 @@ public final class ItemPacker<S> {
             skip(index, bad.why());
             return;
         }
-        Read<Verb.Intent<S>> intent =
-                submit.reader().read(((Read.Good<Request>) item.read()).value());
+        Read<Verb.Intent<S>> intent = submit.reader().read(((Read.Good<Request>) item.read()).value());
         if (intent instanceof Read.Bad<Verb.Intent<S>> bad) {
             skip(index, bad.why());
         } else {

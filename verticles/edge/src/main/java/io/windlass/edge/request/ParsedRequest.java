@@ -21,11 +21,7 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
     private BooleanSupplier hasLeft = () -> false;
 
     ParsedRequest(
-            Principal principal,
-            Field<?>[] fields,
-            Object[] values,
-            Published published,
-            Optional<Origin> origin) {
+            Principal principal, Field<?>[] fields, Object[] values, Published published, Optional<Origin> origin) {
         this.origin = origin;
         this.principal = principal;
         this.fields = fields;
@@ -65,8 +61,7 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
 
     @Override
     public <T> T get(Field<T> field) {
-        return find(field)
-                .orElseThrow(() -> new Invariant(field.name() + " is read as if it were required"));
+        return find(field).orElseThrow(() -> new Invariant(field.name() + " is read as if it were required"));
     }
 
     /** The cast is safe: every value was parsed by the type of the field at its index. */
@@ -94,7 +89,6 @@ final class ParsedRequest implements Request, Origin.Relayable, Abandonable {
                 return i;
             }
         }
-        throw new Invariant(
-                "an endpoint reads the field " + field.name() + " without declaring it");
+        throw new Invariant("an endpoint reads the field " + field.name() + " without declaring it");
     }
 }

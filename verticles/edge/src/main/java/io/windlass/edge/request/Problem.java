@@ -16,17 +16,13 @@ import java.util.List;
  * @param members additional members specific to this kind
  * @param retryAfterSeconds the suggested retry delay, or 0 if unknown
  */
-public record Problem(ProblemKind kind, String detail, Document members, long retryAfterSeconds)
-        implements Document {
+public record Problem(ProblemKind kind, String detail, Document members, long retryAfterSeconds) implements Document {
     private static final Document NOTHING = out -> {};
     private static final int SERVICE_UNAVAILABLE = 503;
 
     /** The response to overload that is detected before the body is read. */
-    public static final Problem OVERLOADED =
-            of(
-                    new Unavailable(
-                            Unavailable.Reason.OVERLOADED,
-                            "too many requests waiting: send the same request again later"));
+    public static final Problem OVERLOADED = of(new Unavailable(
+            Unavailable.Reason.OVERLOADED, "too many requests waiting: send the same request again later"));
 
     /** The response to an unexpected exception. */
     public static final Problem FAILED = of(Unavailable.FAILED);
@@ -51,28 +47,20 @@ public record Problem(ProblemKind kind, String detail, Document members, long re
     /** Converts a rejection by a business rule. */
     public static Problem of(Rejected rejected) {
         return new Problem(
-                ProblemKind.of(rejected.rejection()),
-                rejected.rejection().title(),
-                rejected.members(),
-                0);
+                ProblemKind.of(rejected.rejection()), rejected.rejection().title(), rejected.members(), 0);
     }
 
     /** Converts a parse or validation error. */
     public static Problem of(Malformed malformed) {
-        return new Problem(
-                ProblemKind.ofMalformed(malformed.code()),
-                malformed.detail(),
-                errors(malformed),
-                0);
+        return new Problem(ProblemKind.ofMalformed(malformed.code()), malformed.detail(), errors(malformed), 0);
     }
 
     /** Builds the {@code errors} member, which points at the invalid field. */
     public static Document errors(Malformed malformed) {
-        Document error =
-                out -> {
-                    out.text("pointer", pointer(malformed.field()));
-                    out.text("detail", malformed.detail());
-                };
+        Document error = out -> {
+            out.text("pointer", pointer(malformed.field()));
+            out.text("detail", malformed.detail());
+        };
         return out -> out.list("errors", List.of(error));
     }
 
@@ -90,11 +78,7 @@ public record Problem(ProblemKind kind, String detail, Document members, long re
 
     /** Reports an exceeded rate limit; the next request is allowed after {@code seconds}. */
     public static Problem rateLimited(long seconds) {
-        return new Problem(
-                ProblemKind.RATE_LIMITED,
-                "too many requests: wait " + seconds + " s",
-                NOTHING,
-                seconds);
+        return new Problem(ProblemKind.RATE_LIMITED, "too many requests: wait " + seconds + " s", NOTHING, seconds);
     }
 
     /** Reports a body larger than {@code bytesMax}. */

@@ -22,8 +22,7 @@ import java.util.Set;
  * @param outcome {@code not-executed}, {@code rejected}, {@code executed} or {@code unknown}
  * @param retry {@code never}, {@code same-id}, {@code new-id} or {@code later}
  */
-public record ProblemKind(String code, int status, String title, String outcome, String retry)
-        implements Document {
+public record ProblemKind(String code, int status, String title, String outcome, String retry) implements Document {
     public static final String NOT_EXECUTED = "not-executed";
     public static final String REJECTED = "rejected";
     public static final String UNKNOWN = "unknown";
@@ -38,59 +37,34 @@ public record ProblemKind(String code, int status, String title, String outcome,
     public static final String UNKNOWN_OP = "unknown-op";
 
     /** The API key is missing or unknown. */
-    public static final ProblemKind UNAUTHENTICATED =
-            edge("unauthenticated", 401, "Missing or unknown API key");
+    public static final ProblemKind UNAUTHENTICATED = edge("unauthenticated", 401, "Missing or unknown API key");
 
-    public static final ProblemKind FORBIDDEN =
-            edge(Malformed.FORBIDDEN, 403, "The request is not allowed");
-    public static final ProblemKind NOT_FOUND =
-            edge("not-found", 404, "There is nothing at this path");
+    public static final ProblemKind FORBIDDEN = edge(Malformed.FORBIDDEN, 403, "The request is not allowed");
+    public static final ProblemKind NOT_FOUND = edge("not-found", 404, "There is nothing at this path");
     public static final ProblemKind METHOD_NOT_ALLOWED =
             edge("method-not-allowed", 405, "The method is not allowed for this path");
-    public static final ProblemKind REQUEST_TIMEOUT =
-            new ProblemKind(
-                    "request-timeout",
-                    408,
-                    "The request timed out",
-                    NOT_EXECUTED,
-                    Rejection.Retry.SAME_ID.word());
-    public static final ProblemKind BODY_TOO_LARGE =
-            edge("body-too-large", 413, "The request body is too large");
-    public static final ProblemKind URI_TOO_LONG =
-            edge("uri-too-long", 414, "The request line is too long");
+    public static final ProblemKind REQUEST_TIMEOUT = new ProblemKind(
+            "request-timeout", 408, "The request timed out", NOT_EXECUTED, Rejection.Retry.SAME_ID.word());
+    public static final ProblemKind BODY_TOO_LARGE = edge("body-too-large", 413, "The request body is too large");
+    public static final ProblemKind URI_TOO_LONG = edge("uri-too-long", 414, "The request line is too long");
     public static final ProblemKind UNSUPPORTED_MEDIA_TYPE =
             edge("unsupported-media-type", 415, "The body must be application/json in UTF-8");
     public static final ProblemKind EXPECTATION_FAILED =
             edge("expectation-failed", 417, "The only supported expectation is 100-continue");
     public static final ProblemKind UPGRADE_REQUIRED =
             edge("upgrade-required", 426, "The path requires a WebSocket upgrade");
-    public static final ProblemKind RATE_LIMITED =
-            new ProblemKind(
-                    "rate-limited",
-                    429,
-                    "The rate limit is exceeded",
-                    NOT_EXECUTED,
-                    Rejection.Retry.SAME_ID.word());
+    public static final ProblemKind RATE_LIMITED = new ProblemKind(
+            "rate-limited", 429, "The rate limit is exceeded", NOT_EXECUTED, Rejection.Retry.SAME_ID.word());
     public static final ProblemKind HEADERS_TOO_LARGE =
             edge("headers-too-large", 431, "The header fields are too large");
     public static final ProblemKind BAD_REQUEST = edge("bad-request", 400, "This is not HTTP/1.1");
 
     /** A bug in the node; the request may or may not have been executed. */
     public static final ProblemKind INTERNAL_ERROR =
-            new ProblemKind(
-                    "internal-error",
-                    500,
-                    "Internal error",
-                    UNKNOWN,
-                    Rejection.Retry.SAME_ID.word());
+            new ProblemKind("internal-error", 500, "Internal error", UNKNOWN, Rejection.Retry.SAME_ID.word());
 
-    private static final Set<String> TOO_LARGE =
-            Set.of(
-                    "metadata-too-large",
-                    "group-too-large",
-                    Malformed.COMMAND_TOO_LARGE,
-                    BATCH_TOO_LARGE,
-                    LINE_TOO_LARGE);
+    private static final Set<String> TOO_LARGE = Set.of(
+            "metadata-too-large", "group-too-large", Malformed.COMMAND_TOO_LARGE, BATCH_TOO_LARGE, LINE_TOO_LARGE);
 
     public static ProblemKind of(Rejection rejection) {
         return new ProblemKind(
@@ -129,23 +103,21 @@ public record ProblemKind(String code, int status, String title, String outcome,
 
     /** Every kind that the edge makes itself, for any feature. */
     public static List<ProblemKind> ofTheEdge() {
-        List<ProblemKind> kinds =
-                new ArrayList<>(
-                        List.of(
-                                UNAUTHENTICATED,
-                                FORBIDDEN,
-                                NOT_FOUND,
-                                METHOD_NOT_ALLOWED,
-                                REQUEST_TIMEOUT,
-                                BODY_TOO_LARGE,
-                                URI_TOO_LONG,
-                                UNSUPPORTED_MEDIA_TYPE,
-                                EXPECTATION_FAILED,
-                                UPGRADE_REQUIRED,
-                                RATE_LIMITED,
-                                HEADERS_TOO_LARGE,
-                                BAD_REQUEST,
-                                INTERNAL_ERROR));
+        List<ProblemKind> kinds = new ArrayList<>(List.of(
+                UNAUTHENTICATED,
+                FORBIDDEN,
+                NOT_FOUND,
+                METHOD_NOT_ALLOWED,
+                REQUEST_TIMEOUT,
+                BODY_TOO_LARGE,
+                URI_TOO_LONG,
+                UNSUPPORTED_MEDIA_TYPE,
+                EXPECTATION_FAILED,
+                UPGRADE_REQUIRED,
+                RATE_LIMITED,
+                HEADERS_TOO_LARGE,
+                BAD_REQUEST,
+                INTERNAL_ERROR));
         for (RoutingRejection rejection : RoutingRejection.values()) {
             kinds.add(of(rejection));
         }

@@ -45,11 +45,9 @@ public final class QueryString {
             int equals = pair.indexOf('=');
             String rawName = equals < 0 ? pair : pair.substring(0, equals);
             Optional<String> name = Percent.decodeQuery(rawName);
-            Optional<String> value =
-                    equals < 0 ? Optional.of("") : Percent.decodeQuery(pair.substring(equals + 1));
+            Optional<String> value = equals < 0 ? Optional.of("") : Percent.decodeQuery(pair.substring(equals + 1));
             if (name.isEmpty() || value.isEmpty()) {
-                return Read.bad(
-                        MALFORMED, name.orElse(""), "the query is not percent-encoded UTF-8");
+                return Read.bad(MALFORMED, name.orElse(""), "the query is not percent-encoded UTF-8");
             }
             if (values.put(name.get(), value.get()) != null) {
                 return Read.bad(REPEATED, name.get(), name.get() + " is given more than once");

@@ -61,9 +61,7 @@ public final class RequestReader {
         this.idIndex = endpoint.id().map(id -> endpoint.fields().indexOf(id)).orElse(-1);
         this.isSeeking = isReading() || endpoint.verb() instanceof Verb.Watch<?>;
         this.published = published;
-        Invariant.hold(
-                endpoint.id().isEmpty() || idIndex >= 0,
-                "the id is not among the fields of " + endpoint.path());
+        Invariant.hold(endpoint.id().isEmpty() || idIndex >= 0, "the id is not among the fields of " + endpoint.path());
     }
 
     /** The number of fields of a request. */
@@ -96,12 +94,7 @@ public final class RequestReader {
      * @param header the {@code Idempotency-Key}, or the {@code Windlass-Position} of a request that
      *     reads, if it was sent
      */
-    public Read<Request> read(
-            Principal caller,
-            List<String> path,
-            String query,
-            byte[] body,
-            Optional<String> header) {
+    public Read<Request> read(Principal caller, List<String> path, String query, byte[] body, Optional<String> header) {
         Object[] raws = raws(path);
         Optional<Malformed> parameters = parameters(query, raws);
         if (parameters.isPresent()) {
@@ -126,9 +119,7 @@ public final class RequestReader {
     public Read<Request> readAll(Principal caller, byte[] object) {
         Object[] raws = new Object[fields.length];
         Optional<Malformed> members = members(object, all, raws);
-        return members.isPresent()
-                ? new Read.Bad<>(members.get())
-                : values(caller, raws, Optional.empty());
+        return members.isPresent() ? new Read.Bad<>(members.get()) : values(caller, raws, Optional.empty());
     }
 
     /** Parses {@code object}, which may be empty, into {@code raws}; returns the error, if any. */
@@ -143,17 +134,14 @@ public final class RequestReader {
     }
 
     /** Parses a request whose body was already read as part of a larger message. */
-    public Read<Request> read(
-            Principal caller, List<String> path, String query, Map<String, Object> members) {
+    public Read<Request> read(Principal caller, List<String> path, String query, Map<String, Object> members) {
         Object[] raws = raws(path);
         Optional<Malformed> parameters = parameters(query, raws);
         if (parameters.isPresent()) {
             return new Read.Bad<>(parameters.get());
         }
         Optional<String> unknown = body.take(members, raws);
-        return unknown.isPresent()
-                ? unknown(unknown.get())
-                : values(caller, raws, Optional.empty());
+        return unknown.isPresent() ? unknown(unknown.get()) : values(caller, raws, Optional.empty());
     }
 
     /** Parses the current JSON object, up to its end, as a batch item. */
@@ -180,8 +168,7 @@ public final class RequestReader {
         return item(context, in, body.readOn(in, texts, raws), raws);
     }
 
-    private BatchItem item(
-            BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
+    private BatchItem item(BatchContext context, JsonValues in, Optional<String> unknown, Object[] raws) {
         Optional<String> trouble = in.takeTrouble();
         if (trouble.isPresent()) {
             return new BatchItem(id(raws), Read.bad(JsonReader.MALFORMED, "", trouble.get()));
@@ -201,9 +188,7 @@ public final class RequestReader {
 
     /** The id of a malformed request, if the id itself is valid. */
     private Optional<String> id(Object[] raws) {
-        return hasId()
-                        && raws[idIndex] instanceof String text
-                        && fields[idIndex].read(text) instanceof Read.Good<?>
+        return hasId() && raws[idIndex] instanceof String text && fields[idIndex].read(text) instanceof Read.Good<?>
                 ? Optional.of(text)
                 : Optional.empty();
     }
@@ -261,8 +246,7 @@ public final class RequestReader {
         return values(caller, raws, Optional.empty(), Optional.empty());
     }
 
-    private Read<Request> values(
-            Principal caller, Object[] raws, Optional<String> key, Optional<Origin> origin) {
+    private Read<Request> values(Principal caller, Object[] raws, Optional<String> key, Optional<Origin> origin) {
         for (int i = 0; i < fields.length; i++) {
             if (raws[i] == null) {
                 Optional<Malformed> missing = fields[i].missing();
@@ -279,8 +263,7 @@ public final class RequestReader {
         }
         if (key.isPresent() && !unquoted(key.get()).equals(raws[idIndex])) {
             String name = fields[idIndex].name();
-            return Read.bad(
-                    HEADER_CONFLICT, name, "the header Idempotency-Key differs from " + name);
+            return Read.bad(HEADER_CONFLICT, name, "the header Idempotency-Key differs from " + name);
         }
         return Read.good(new ParsedRequest(caller, fields, raws, published, origin));
     }
@@ -291,16 +274,13 @@ public final class RequestReader {
 
     /** The error for an unknown member or parameter. */
     public static Malformed unknownField(String name) {
-        return new Malformed(
-                UNKNOWN_FIELD, Malformed.escaped(name), "this request has no such field");
+        return new Malformed(UNKNOWN_FIELD, Malformed.escaped(name), "this request has no such field");
     }
 
     /** The header's draft standard writes a quoted string, most clients a bare one. */
     private static String unquoted(String key) {
         int last = key.length() - 1;
-        return last > 0 && key.charAt(0) == '"' && key.charAt(last) == '"'
-                ? key.substring(1, last)
-                : key;
+        return last > 0 && key.charAt(0) == '"' && key.charAt(last) == '"' ? key.substring(1, last) : key;
     }
 
     /** Maps each field to the index of its path parameter, or -1 if it is not in the path. */
@@ -316,8 +296,7 @@ public final class RequestReader {
             Field<?> field = endpoint.fields().get(i);
             boolean isInPath = field.place() == Field.Place.PATH;
             indexes[i] = isInPath ? names.indexOf(field.name()) : -1;
-            Invariant.hold(
-                    !isInPath || indexes[i] >= 0, "the path " + path + " has no " + field.name());
+            Invariant.hold(!isInPath || indexes[i] >= 0, "the path " + path + " has no " + field.name());
         }
         return indexes;
     }

@@ -17,8 +17,7 @@ public record WithoutReadFields(Document document) implements Document {
     public static Reply of(Reply reply) {
         return reply.answer() instanceof Answer.Accepted accepted
                 ? new Reply(
-                        new Answer.Accepted(
-                                accepted.success(), new WithoutReadFields(accepted.document())),
+                        new Answer.Accepted(accepted.success(), new WithoutReadFields(accepted.document())),
                         reply.positions(),
                         reply.replayed())
                 : reply;

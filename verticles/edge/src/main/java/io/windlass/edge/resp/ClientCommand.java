@@ -49,11 +49,10 @@ final class ClientCommand {
             case "REPLY" -> ok(value.equalsIgnoreCase("ON"), writer, about);
             case "TRACKING" -> ok(value.equalsIgnoreCase("OFF"), writer, about);
             default ->
-                    writer.error(
-                            "ERR unknown subcommand '"
-                                    + arguments.get(0)
-                                    + "'. CLIENT takes ID, INFO, LIST, GETNAME, SETNAME, SETINFO,"
-                                    + " NO-EVICT and NO-TOUCH.");
+                writer.error("ERR unknown subcommand '"
+                        + arguments.get(0)
+                        + "'. CLIENT takes ID, INFO, LIST, GETNAME, SETNAME, SETINFO,"
+                        + " NO-EVICT and NO-TOUCH.");
         }
     }
 

@@ -15,9 +15,7 @@ import java.util.Set;
 final class ConnectionCommands {
     /** The connection-level commands that can be queued in a transaction. */
     static final Set<String> NAMES =
-            Set.of(
-                    "AUTH", "CLIENT", "COMMAND", "CONFIG", "ECHO", "HELLO", "INFO", "PING",
-                    "SELECT", "UNWATCH");
+            Set.of("AUTH", "CLIENT", "COMMAND", "CONFIG", "ECHO", "HELLO", "INFO", "PING", "SELECT", "UNWATCH");
 
     private final Callers callers;
     private final ServerCommands server;
@@ -74,8 +72,7 @@ final class ConnectionCommands {
         }
     }
 
-    private void answerKnown(
-            String name, String asSent, List<String> arguments, RespWriter writer) {
+    private void answerKnown(String name, String asSent, List<String> arguments, RespWriter writer) {
         switch (name) {
             case "PING" -> ping(arguments, writer);
             case "ECHO" -> echo(arguments, writer);
@@ -126,8 +123,7 @@ final class ConnectionCommands {
             return;
         }
         if (caller.lacksKey()) {
-            new RespWriter(out, version)
-                    .error("NOAUTH HELLO needs a key: HELLO " + wanted + " AUTH default KEY");
+            new RespWriter(out, version).error("NOAUTH HELLO needs a key: HELLO " + wanted + " AUTH default KEY");
             return;
         }
         int setName = index(arguments, "SETNAME");

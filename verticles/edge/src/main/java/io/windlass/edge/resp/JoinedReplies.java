@@ -31,11 +31,10 @@ final class JoinedReplies {
             return Optional.of(answer);
         }
         if (answer instanceof Answer.Accepted accepted) {
-            NumberWriter adder =
-                    (name, value) -> {
-                        sum += value;
-                        hasNumbers = true;
-                    };
+            NumberWriter adder = (name, value) -> {
+                sum += value;
+                hasNumbers = true;
+            };
             accepted.document().write(adder);
         } else if (refusal.isEmpty()) {
             refusal = Optional.of(answer);
@@ -46,8 +45,7 @@ final class JoinedReplies {
 
     private Answer finish(Answer last) {
         long total = sum;
-        Answer whole =
-                refusal.orElse(hasNumbers ? Answer.done(out -> out.number("count", total)) : last);
+        Answer whole = refusal.orElse(hasNumbers ? Answer.done(out -> out.number("count", total)) : last);
         expected.remove();
         taken = 0;
         sum = 0;

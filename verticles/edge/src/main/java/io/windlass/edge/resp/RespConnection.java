@@ -31,11 +31,10 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
     RespConnection(NetSocketInternal socket, SharedResp shared, Map<String, RespDesk<?>> desks) {
         this.socket = socket;
         this.shared = shared;
-        ConnectionCommands own =
-                new ConnectionCommands(
-                        shared.callers(),
-                        new ServerCommands(desks),
-                        socket.remoteAddress().hostAddress());
+        ConnectionCommands own = new ConnectionCommands(
+                shared.callers(),
+                new ServerCommands(desks),
+                socket.remoteAddress().hostAddress());
         this.unread = new UnreadReplies(shared.replies());
         this.session = new RespSession(desks, own, shared.meters(), this);
         this.parser = new RespParser(session);
@@ -107,8 +106,7 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
     private void adjustReservation() throws RespParser.BrokenException {
         int more = parser.heldBytes() + session.transactionBytes() - room;
         if (more > 0 && !shared.room().tryAcquire(more)) {
-            throw new RespParser.BrokenException(
-                    "no memory left for incomplete requests: try again later");
+            throw new RespParser.BrokenException("no memory left for incomplete requests: try again later");
         }
         if (more < 0) {
             shared.room().release(-more);
@@ -143,8 +141,7 @@ final class RespConnection implements RespSession.Line, ClientPort.Client {
     }
 
     private void applyBackPressure() {
-        boolean isFull =
-                session.waiting() > WAITING_MAX || session.waitingBytes() > WAITING_BYTES_MAX;
+        boolean isFull = session.waiting() > WAITING_MAX || session.waitingBytes() > WAITING_BYTES_MAX;
         if (isFull && !isPaused) {
             isPaused = true;
             socket.pause();

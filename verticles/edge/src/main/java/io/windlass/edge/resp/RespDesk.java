@@ -27,11 +27,7 @@ import java.util.stream.Collectors;
  * @param commands the commands by name
  * @param service executes them
  */
-record RespDesk<S>(
-        Feature<S> feature,
-        String system,
-        Map<String, RespCommand<S>> commands,
-        RunService service) {
+record RespDesk<S>(Feature<S> feature, String system, Map<String, RespCommand<S>> commands, RunService service) {
     /** The desks of all features by the names of their commands. */
     static Map<String, RespDesk<?>> of(List<Feature<?>> features, RunService service) {
         Map<String, RespDesk<?>> desks = new HashMap<>();
@@ -44,8 +40,7 @@ record RespDesk<S>(
 
     private static <S> RespDesk<S> of(Feature<S> feature, RunService service) {
         Map<String, RespCommand<S>> commands =
-                feature.respCommands().stream()
-                        .collect(Collectors.toUnmodifiableMap(RespCommand::name, one -> one));
+                feature.respCommands().stream().collect(Collectors.toUnmodifiableMap(RespCommand::name, one -> one));
         return new RespDesk<>(feature, feature.access().system(), commands, service);
     }
 
@@ -57,8 +52,7 @@ record RespDesk<S>(
     Optional<String> refusal(Caller caller, RespRequest request) {
         RespCommand<S> command = commands.get(request.name());
         if (!caller.principal().may(system, command.access(), "")) {
-            Optional<String> refusal =
-                    refusal(caller, command.access(), command.keys(request.arguments()));
+            Optional<String> refusal = refusal(caller, command.access(), command.keys(request.arguments()));
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -101,10 +95,7 @@ record RespDesk<S>(
     }
 
     /** Executes single-partition queries. */
-    void ask(
-            List<Read<Verb.Demand<S>>> demands,
-            Freshness freshness,
-            Consumer<List<Reply>> onReplies) {
+    void ask(List<Read<Verb.Demand<S>>> demands, Freshness freshness, Consumer<List<Reply>> onReplies) {
         service.askAll(
                 feature,
                 demands.stream()

@@ -30,9 +30,7 @@ final class RespErrors {
         }
         if (answer instanceof Rejected rejected) {
             String title = rejected.rejection().title();
-            return title.startsWith("WRONGTYPE ") || title.startsWith("CROSSSLOT ")
-                    ? title
-                    : "ERR " + title;
+            return title.startsWith("WRONGTYPE ") || title.startsWith("CROSSSLOT ") ? title : "ERR " + title;
         }
         Unavailable unavailable = (Unavailable) answer;
         return word(unavailable.reason()) + " " + unavailable.detail();

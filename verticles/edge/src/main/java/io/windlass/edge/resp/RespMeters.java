@@ -17,10 +17,9 @@ final class RespMeters {
         FunctionCounter.builder("windlass.resp.commands", commands, LongAdder::sum)
                 .description("Redis commands served")
                 .register(registry);
-        this.times =
-                AnswerTimes.timer("windlass.resp.latency")
-                        .description("Latency of a pipeline of Redis commands")
-                        .register(registry);
+        this.times = AnswerTimes.timer("windlass.resp.latency")
+                .description("Latency of a pipeline of Redis commands")
+                .register(registry);
     }
 
     /**

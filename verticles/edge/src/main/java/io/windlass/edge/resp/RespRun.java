@@ -29,11 +29,7 @@ final class RespRun<S> {
      * @param scope {@link Scope#READ} for reads
      * @param onReplies receives the replies to each part, in request order
      */
-    RespRun(
-            RespDesk<S> desk,
-            Scope scope,
-            List<Read<Verb.Demand<S>>> requests,
-            Consumer<List<Reply>> onReplies) {
+    RespRun(RespDesk<S> desk, Scope scope, List<Read<Verb.Demand<S>>> requests, Consumer<List<Reply>> onReplies) {
         this.desk = desk;
         this.scope = scope;
         this.requests = requests;
@@ -49,16 +45,12 @@ final class RespRun<S> {
     void serve(Freshness freshness) {
         int count = together();
         List<Read<Verb.Demand<S>>> part = requests.subList(0, count);
-        OneAnswer<List<Reply>> answer =
-                new OneAnswer<>(
-                        InternalErrors.RESP,
-                        () -> Collections.nCopies(count, Reply.of(Unavailable.FAILED)),
-                        this::answered);
+        OneAnswer<List<Reply>> answer = new OneAnswer<>(
+                InternalErrors.RESP, () -> Collections.nCopies(count, Reply.of(Unavailable.FAILED)), this::answered);
         answer.attempt(() -> serve(part, freshness, answer));
     }
 
-    private void serve(
-            List<Read<Verb.Demand<S>>> part, Freshness freshness, OneAnswer<List<Reply>> answer) {
+    private void serve(List<Read<Verb.Demand<S>>> part, Freshness freshness, OneAnswer<List<Reply>> answer) {
         if (part.get(0) instanceof Read.Good<Verb.Demand<S>> first && isAlone(first)) {
             if (first.value() instanceof Verb.Planned<S> planned) {
                 desk.run(planned.plan(), answer);
@@ -89,8 +81,7 @@ final class RespRun<S> {
     private void answered(List<Reply> replies) {
         int served = 0;
         while (served < replies.size()
-                && (replies.get(served).isAccepted()
-                        || !replies.get(served).equals(RunService.LATER))) {
+                && (replies.get(served).isAccepted() || !replies.get(served).equals(RunService.LATER))) {
             served++;
         }
         requests = requests.subList(served, requests.size());

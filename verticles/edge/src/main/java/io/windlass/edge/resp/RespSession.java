@@ -67,11 +67,7 @@ final class RespSession implements RespParser.Receiver {
      *
      * @param desks the dispatchers by command name
      */
-    RespSession(
-            Map<String, RespDesk<?>> desks,
-            ConnectionCommands ownCommands,
-            RespMeters meters,
-            Line line) {
+    RespSession(Map<String, RespDesk<?>> desks, ConnectionCommands ownCommands, RespMeters meters, Line line) {
         this.line = line;
         this.desks = desks;
         this.ownCommands = ownCommands;
@@ -155,7 +151,8 @@ final class RespSession implements RespParser.Receiver {
             Principal before = ownCommands.caller().principal();
             replies.addOwn(next.name(), next.words());
             // Watched keys belong to the tenant that has watched them.
-            if (next.name().equals("RESET") || before.tenant() != ownCommands.caller().tenant()) {
+            if (next.name().equals("RESET")
+                    || before.tenant() != ownCommands.caller().tenant()) {
                 transaction.end();
             }
         } else {
@@ -250,8 +247,7 @@ final class RespSession implements RespParser.Receiver {
     }
 
     /** Adds the parts of a request, or only the first invalid one, so that none is executed. */
-    private <S> void addParts(
-            RespCommand<S> command, RespRequest request, List<Read<Verb.Demand<S>>> parts) {
+    private <S> void addParts(RespCommand<S> command, RespRequest request, List<Read<Verb.Demand<S>>> parts) {
         int before = parts.size();
         for (List<String> arguments : command.parts(request.arguments())) {
             Read<Verb.Demand<S>> part = read(command, ownCommands.caller().tenant(), arguments);
@@ -264,8 +260,7 @@ final class RespSession implements RespParser.Receiver {
         }
     }
 
-    private static <S> Read<Verb.Demand<S>> read(
-            RespCommand<S> command, int tenant, List<String> arguments) {
+    private static <S> Read<Verb.Demand<S>> read(RespCommand<S> command, int tenant, List<String> arguments) {
         try {
             return command.read(tenant, arguments);
         } catch (RuntimeException | Error exception) {

@@ -15,30 +15,26 @@ final class ServerCommands {
     /** The reported version, from which clients infer the supported commands. */
     static final String REDIS_VERSION = "7.0.0";
 
-    private static final Map<String, String> INFO =
-            new TreeMap<>(
-                    Map.of(
-                            "server",
-                            "redis_version:" + REDIS_VERSION + "\r\nredis_mode:standalone\r\n",
-                            "persistence",
-                            "loading:0\r\naof_enabled:1\r\n",
-                            "replication",
-                            "role:master\r\nconnected_slaves:0\r\n",
-                            "cluster",
-                            "cluster_enabled:0\r\n"));
+    private static final Map<String, String> INFO = new TreeMap<>(Map.of(
+            "server",
+            "redis_version:" + REDIS_VERSION + "\r\nredis_mode:standalone\r\n",
+            "persistence",
+            "loading:0\r\naof_enabled:1\r\n",
+            "replication",
+            "role:master\r\nconnected_slaves:0\r\n",
+            "cluster",
+            "cluster_enabled:0\r\n"));
 
     /** Commonly queried settings, with the Redis values that match this node's behaviour. */
-    private static final Map<String, String> SETTINGS =
-            new TreeMap<>(
-                    Map.of(
-                            "appendfsync", "always",
-                            "appendonly", "yes",
-                            "databases", "1",
-                            "maxmemory", "0",
-                            "maxmemory-policy", "noeviction",
-                            "notify-keyspace-events", "",
-                            "save", "",
-                            "timeout", "0"));
+    private static final Map<String, String> SETTINGS = new TreeMap<>(Map.of(
+            "appendfsync", "always",
+            "appendonly", "yes",
+            "databases", "1",
+            "maxmemory", "0",
+            "maxmemory-policy", "noeviction",
+            "notify-keyspace-events", "",
+            "save", "",
+            "timeout", "0"));
 
     private final Map<String, RespCommand<?>> commands = new TreeMap<>();
 
@@ -51,22 +47,18 @@ final class ServerCommands {
     void info(List<String> arguments, RespWriter writer) {
         List<String> wanted =
                 arguments.stream().map(word -> word.toLowerCase(Locale.ROOT)).toList();
-        boolean isAll =
-                wanted.isEmpty()
-                        || wanted.stream()
-                                .anyMatch(List.of("all", "default", "everything")::contains);
+        boolean isAll = wanted.isEmpty() || wanted.stream().anyMatch(List.of("all", "default", "everything")::contains);
         StringBuilder text = new StringBuilder();
-        INFO.forEach(
-                (section, lines) -> {
-                    if (isAll || wanted.contains(section)) {
-                        String title = section.substring(0, 1).toUpperCase(Locale.ROOT);
-                        text.append(text.isEmpty() ? "# " : "\r\n# ")
-                                .append(title)
-                                .append(section.substring(1))
-                                .append("\r\n")
-                                .append(lines);
-                    }
-                });
+        INFO.forEach((section, lines) -> {
+            if (isAll || wanted.contains(section)) {
+                String title = section.substring(0, 1).toUpperCase(Locale.ROOT);
+                text.append(text.isEmpty() ? "# " : "\r\n# ")
+                        .append(title)
+                        .append(section.substring(1))
+                        .append("\r\n")
+                        .append(lines);
+            }
+        });
         writer.bulk(text.toString());
     }
 
@@ -80,11 +72,10 @@ final class ServerCommands {
         Map<String, String> found = new TreeMap<>(SETTINGS);
         found.keySet().removeIf(name -> patterns.stream().noneMatch(one -> fits(one, name)));
         writer.map(found.size());
-        found.forEach(
-                (name, value) -> {
-                    writer.bulk(name);
-                    writer.bulk(value);
-                });
+        found.forEach((name, value) -> {
+            writer.bulk(name);
+            writer.bulk(value);
+        });
     }
 
     /** Whether {@code name} matches {@code pattern}, in which {@code *} is a wildcard. */
@@ -108,12 +99,13 @@ final class ServerCommands {
     /** {@code COMMAND [COUNT|LIST|DOCS|INFO [name ...]]}. */
     void command(List<String> arguments, RespWriter writer) {
         String about = arguments.isEmpty() ? "INFO" : arguments.get(0).toUpperCase(Locale.ROOT);
-        List<String> named =
-                arguments.stream().skip(1).map(word -> word.toUpperCase(Locale.ROOT)).toList();
-        List<RespCommand<?>> wanted =
-                commands.values().stream()
-                        .filter(one -> named.isEmpty() || named.contains(one.name()))
-                        .toList();
+        List<String> named = arguments.stream()
+                .skip(1)
+                .map(word -> word.toUpperCase(Locale.ROOT))
+                .toList();
+        List<RespCommand<?>> wanted = commands.values().stream()
+                .filter(one -> named.isEmpty() || named.contains(one.name()))
+                .toList();
         switch (about) {
             case "COUNT" -> writer.integer(commands.size());
             case "LIST" -> {

@@ -24,22 +24,14 @@ import java.util.Map;
  * @param replies the memory budget for unread replies
  */
 public record SharedResp(
-        RespMeters meters,
-        Callers callers,
-        OpenConnections connections,
-        MemoryPool room,
-        ReplyRoom replies) {
+        RespMeters meters, Callers callers, OpenConnections connections, MemoryPool room, ReplyRoom replies) {
     /**
      * Creates the state and registers its meters.
      *
      * @param all the connection count of all ports
      */
     public static SharedResp of(
-            MeterRegistry registry,
-            Callers callers,
-            OpenConnections all,
-            MemoryPool room,
-            ReplyRoom replies) {
+            MeterRegistry registry, Callers callers, OpenConnections all, MemoryPool room, ReplyRoom replies) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.resp.connections", connections, OpenConnections::count)
                 .description("Open connections of the Redis port")
@@ -48,8 +40,7 @@ public record SharedResp(
     }
 
     /** Creates one server of the Redis protocol, for the commands of {@code features}. */
-    public PortVerticle<?> server(
-            RespSettings settings, List<Feature<?>> features, RunService service) {
+    public PortVerticle<?> server(RespSettings settings, List<Feature<?>> features, RunService service) {
         Map<String, RespDesk<?>> desks = RespDesk.of(features, service);
         return new PortVerticle<>(
                 new ClientPort<>(

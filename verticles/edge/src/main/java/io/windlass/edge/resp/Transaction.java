@@ -122,9 +122,7 @@ final class Transaction {
     private void queue(RespRequest request, Optional<String> problem, RespWriter writer) {
         bytes += request.bytes();
         Optional<String> trouble =
-                bytes > BYTES_MAX
-                        ? Optional.of("ERR a transaction has at most " + BYTES_MAX + " bytes")
-                        : problem;
+                bytes > BYTES_MAX ? Optional.of("ERR a transaction has at most " + BYTES_MAX + " bytes") : problem;
         if (trouble.isPresent()) {
             queued.clear();
             bytes = 0;

@@ -54,18 +54,11 @@ final class WatchedKeys<S> {
     /** Watches additional keys; {@code answer} receives the error, or empty on success. */
     void add(List<String> keys, OneAnswer<Optional<Answer>> answer) {
         if (versions.size() + keys.size() > KEYS_MAX) {
-            answer.accept(
-                    Optional.of(
-                            new Malformed(
-                                    "invalid-argument",
-                                    "",
-                                    "a client watches at most " + KEYS_MAX + " keys")));
+            answer.accept(Optional.of(
+                    new Malformed("invalid-argument", "", "a client watches at most " + KEYS_MAX + " keys")));
             return;
         }
-        ask(
-                questions(keys),
-                List.of(),
-                replies -> answer.attempt(() -> answer.accept(keep(keys, replies))));
+        ask(questions(keys), List.of(), replies -> answer.attempt(() -> answer.accept(keep(keys, replies))));
     }
 
     private Optional<Answer> keep(List<String> keys, List<Reply> replies) {
@@ -97,41 +90,37 @@ final class WatchedKeys<S> {
         ask(
                 questions,
                 List.of(),
-                replies ->
-                        answer.attempt(
-                                () -> {
-                                    List<Reply> found = replies.subList(before, replies.size());
-                                    Optional<Start> end = compare(found);
-                                    if (end.isPresent()) {
-                                        answer.accept(end.get());
-                                    } else if (guarded.isEmpty()) {
-                                        answer.accept(new Start(true, Optional.empty()));
-                                    } else {
-                                        submit(guarded.get(0), answer);
-                                    }
-                                }));
+                replies -> answer.attempt(() -> {
+                    List<Reply> found = replies.subList(before, replies.size());
+                    Optional<Start> end = compare(found);
+                    if (end.isPresent()) {
+                        answer.accept(end.get());
+                    } else if (guarded.isEmpty()) {
+                        answer.accept(new Start(true, Optional.empty()));
+                    } else {
+                        submit(guarded.get(0), answer);
+                    }
+                }));
     }
 
     /** Returns the abort result if a version has changed or could not be read. */
     private Optional<Start> compare(List<Reply> replies) {
-        Optional<Reply> refusal = replies.stream().filter(one -> !one.isAccepted()).findFirst();
-        boolean isSame =
-                refusal.isEmpty()
-                        && List.copyOf(versions.values())
-                                .equals(replies.stream().map(WatchedKeys::version).toList());
+        Optional<Reply> refusal =
+                replies.stream().filter(one -> !one.isAccepted()).findFirst();
+        boolean isSame = refusal.isEmpty()
+                && List.copyOf(versions.values())
+                        .equals(replies.stream().map(WatchedKeys::version).toList());
         return isSame ? Optional.empty() : Optional.of(new Start(false, refusal));
     }
 
     private void submit(Verb.Intent<S> first, OneAnswer<Start> answer) {
-        desk.submit(
-                List.of(Read.good(first)),
-                replies -> {
-                    Reply reply = replies.get(0);
-                    answer.accept(
-                            reply.answer().isStale()
-                                    ? new Start(false, Optional.empty())
-                                    : new Start(true, Optional.of(reply)));
-                });
+        desk.submit(List.of(Read.good(first)), replies -> {
+            Reply reply = replies.get(0);
+            answer.accept(
+                    reply.answer().isStale()
+                            ? new Start(false, Optional.empty())
+                            : new Start(true, Optional.of(reply)));
+        });
     }
 
     /** Returns the command of a write that is not split; empty for any other request. */
@@ -153,19 +142,13 @@ final class WatchedKeys<S> {
             Verb.Intent<S> first, List<Verb.Intent<S>> all, Consumer<Verb.Intent<S>> onCommand) {
         GuardedCommand<S> command = (GuardedCommand<S>) first.command();
         List<Command<S>> others = all.stream().map(Verb.Intent::command).toList();
-        return Read.good(
-                new Verb.Inquiry<>(
-                        first.route(),
-                        new Guard<>(command, others)
-                                .into(
-                                        guarded ->
-                                                onCommand.accept(
-                                                        new Verb.Intent<>(
-                                                                first.route(), guarded)))));
+        return Read.good(new Verb.Inquiry<>(
+                first.route(),
+                new Guard<>(command, others)
+                        .into(guarded -> onCommand.accept(new Verb.Intent<>(first.route(), guarded)))));
     }
 
-    private record Guard<S>(GuardedCommand<S> command, List<Command<S>> others)
-            implements RowLookup<S, Command<S>> {
+    private record Guard<S>(GuardedCommand<S> command, List<Command<S>> others) implements RowLookup<S, Command<S>> {
         @Override
         public Command<S> read(S committed, Moment now) {
             return command.guarded(committed, others);
@@ -178,24 +161,18 @@ final class WatchedKeys<S> {
     }
 
     /** Executes {@code questions}, resubmitting deferred ones until all have replies. */
-    private void ask(
-            List<Read<Verb.Demand<S>>> questions,
-            List<Reply> before,
-            Consumer<List<Reply>> onReplies) {
-        desk.ask(
-                questions,
-                Freshness.NEWEST,
-                replies -> {
-                    int later = replies.indexOf(RunService.LATER);
-                    int served = later < 0 ? replies.size() : later;
-                    List<Reply> all = new ArrayList<>(before);
-                    all.addAll(replies.subList(0, served));
-                    if (served == questions.size()) {
-                        onReplies.accept(all);
-                    } else {
-                        ask(questions.subList(served, questions.size()), all, onReplies);
-                    }
-                });
+    private void ask(List<Read<Verb.Demand<S>>> questions, List<Reply> before, Consumer<List<Reply>> onReplies) {
+        desk.ask(questions, Freshness.NEWEST, replies -> {
+            int later = replies.indexOf(RunService.LATER);
+            int served = later < 0 ? replies.size() : later;
+            List<Reply> all = new ArrayList<>(before);
+            all.addAll(replies.subList(0, served));
+            if (served == questions.size()) {
+                onReplies.accept(all);
+            } else {
+                ask(questions.subList(served, questions.size()), all, onReplies);
+            }
+        });
     }
 
     private static String version(Reply reply) {

@@ -58,22 +58,18 @@ final class Watching {
             execute(transaction.watched().orElseThrow(), next);
             return;
         }
-        WatchedKeys<?> keys =
-                transaction.watched().orElseGet(() -> new WatchedKeys<>(desk, tenant));
+        WatchedKeys<?> keys = transaction.watched().orElseGet(() -> new WatchedKeys<>(desk, tenant));
         keys.add(
                 request.arguments(),
-                new OneAnswer<>(
-                        InternalErrors.RESP,
-                        () -> Optional.of(Unavailable.FAILED),
-                        refusal -> {
-                            if (refusal.isPresent()) {
-                                replies.add(refusal.get());
-                            } else {
-                                transaction.watch(keys);
-                                replies.add(Answer.done(out -> out.text(RespCommand.STATUS, "OK")));
-                            }
-                            next.serve(List.of(), List.of());
-                        }));
+                new OneAnswer<>(InternalErrors.RESP, () -> Optional.of(Unavailable.FAILED), refusal -> {
+                    if (refusal.isPresent()) {
+                        replies.add(refusal.get());
+                    } else {
+                        transaction.watch(keys);
+                        replies.add(Answer.done(out -> out.text(RespCommand.STATUS, "OK")));
+                    }
+                    next.serve(List.of(), List.of());
+                }));
     }
 
     private void execute(WatchedKeys<?> keys, Next next) {
@@ -82,9 +78,7 @@ final class Watching {
                 requests,
                 new OneAnswer<>(
                         InternalErrors.RESP,
-                        () ->
-                                new WatchedKeys.Start(
-                                        false, Optional.of(Reply.of(Unavailable.FAILED))),
+                        () -> new WatchedKeys.Start(false, Optional.of(Reply.of(Unavailable.FAILED))),
                         start -> started(requests, start, next)));
     }
 
@@ -96,9 +90,7 @@ final class Watching {
             reply.ifPresent(first -> replies.add(first.answer()));
             next.serve(requests.subList(reply.isPresent() ? 1 : 0, requests.size()), positions);
         } else {
-            replies.add(
-                    reply.map(Reply::answer)
-                            .orElse(Answer.done(out -> out.absent(RespCommand.PAIR))));
+            replies.add(reply.map(Reply::answer).orElse(Answer.done(out -> out.absent(RespCommand.PAIR))));
             next.serve(List.of(), positions);
         }
     }

@@ -42,8 +42,7 @@ final class ChunkCache {
     private final Path directory;
     private final ObjectStores stores;
     private final long bytesMax;
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, Daemons.named("archive-fetch"));
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, Daemons.named("archive-fetch"));
     private final Map<String, Integer> cached = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<String, CompletableFuture<Void>> fetches = new LinkedHashMap<>();
     private long bytes;
@@ -68,19 +67,17 @@ final class ChunkCache {
     /** Opens a file. A reader that goes from chunk to chunk has the next ones fetched ahead. */
     DiskReader open(StoredFile file) {
         int[] last = {-2};
-        return new ChunkedFile(
-                file.chunks(),
-                (number, from, target) -> {
-                    boolean isNext = number == last[0] + 1;
-                    last[0] = number;
-                    try {
-                        read(file, file.chunks().get(number), from, target);
-                    } finally {
-                        if (isNext) {
-                            fetchAhead(file, number);
-                        }
-                    }
-                });
+        return new ChunkedFile(file.chunks(), (number, from, target) -> {
+            boolean isNext = number == last[0] + 1;
+            last[0] = number;
+            try {
+                read(file, file.chunks().get(number), from, target);
+            } finally {
+                if (isNext) {
+                    fetchAhead(file, number);
+                }
+            }
+        });
     }
 
     synchronized long bytes() {
@@ -96,8 +93,7 @@ final class ChunkCache {
         threads.shutdownNow();
     }
 
-    private void read(StoredFile file, StoredChunk chunk, int from, ByteBuffer target)
-            throws IOException {
+    private void read(StoredFile file, StoredChunk chunk, int from, ByteBuffer target) throws IOException {
         try (FileChannel channel = openCached(file, chunk)) {
             while (target.hasRemaining()) {
                 if (channel.read(target, from + target.position()) < 0) {
@@ -108,8 +104,7 @@ final class ChunkCache {
         }
     }
 
-    private synchronized FileChannel openCached(StoredFile file, StoredChunk chunk)
-            throws IOException {
+    private synchronized FileChannel openCached(StoredFile file, StoredChunk chunk) throws IOException {
         if (cached.get(chunk.sha256()) != null) {
             try {
                 return FileChannel.open(directory.resolve(chunk.sha256()));
@@ -128,19 +123,15 @@ final class ChunkCache {
         if (fetch.isDone()) {
             throw new StoredFileException(late(file));
         }
-        throw new StoredFileException(
-                slow,
-                again -> {
-                    var unused = fetch.thenRun(again);
-                });
+        throw new StoredFileException(slow, again -> {
+            var unused = fetch.thenRun(again);
+        });
     }
 
     private synchronized void fetchAhead(StoredFile file, int number) {
         int end = Math.min(file.chunks().size(), number + 1 + CHUNKS_AHEAD);
         for (StoredChunk chunk : file.chunks().subList(number + 1, end)) {
-            if (!isResting()
-                    && fetches.size() < CHUNKS_AHEAD
-                    && !cached.containsKey(chunk.sha256())) {
+            if (!isResting() && fetches.size() < CHUNKS_AHEAD && !cached.containsKey(chunk.sha256())) {
                 var unused = fetch(file, chunk);
             }
         }
@@ -148,18 +139,14 @@ final class ChunkCache {
 
     /** Completes when the fetch has ended or is late; a late one goes on. */
     private CompletableFuture<Void> fetch(StoredFile file, StoredChunk chunk) {
-        return fetches.computeIfAbsent(
-                chunk.sha256(),
-                any -> {
-                    CompletableFuture<Void> over = new CompletableFuture<>();
-                    threads.execute(() -> download(file, chunk, over));
-                    return over.orTimeout(FETCH_SECONDS, TimeUnit.SECONDS)
-                            .exceptionally(
-                                    timeout -> {
-                                        failed(late(file));
-                                        return null;
-                                    });
-                });
+        return fetches.computeIfAbsent(chunk.sha256(), any -> {
+            CompletableFuture<Void> over = new CompletableFuture<>();
+            threads.execute(() -> download(file, chunk, over));
+            return over.orTimeout(FETCH_SECONDS, TimeUnit.SECONDS).exceptionally(timeout -> {
+                failed(late(file));
+                return null;
+            });
+        });
     }
 
     private void download(StoredFile file, StoredChunk chunk, CompletableFuture<Void> over) {

@@ -34,16 +34,14 @@ public final class ChunkedFile implements DiskReader {
         // Readers of a log step back to the start of a frame that their last block has cut.
         int[] numbers = {-1, -1};
         byte[][] contents = new byte[2][];
-        return new ChunkedFile(
-                chunks,
-                (number, from, target) -> {
-                    int slot = number % 2;
-                    if (numbers[slot] != number) {
-                        contents[slot] = chunks.get(number).get(store, folder);
-                        numbers[slot] = number;
-                    }
-                    target.put(contents[slot], from, target.remaining());
-                });
+        return new ChunkedFile(chunks, (number, from, target) -> {
+            int slot = number % 2;
+            if (numbers[slot] != number) {
+                contents[slot] = chunks.get(number).get(store, folder);
+                numbers[slot] = number;
+            }
+            target.put(contents[slot], from, target.remaining());
+        });
     }
 
     /** The whole content of a small file, which is closed afterwards. */
@@ -70,8 +68,7 @@ public final class ChunkedFile implements DiskReader {
             int found = Arrays.binarySearch(starts, at);
             int number = found >= 0 ? found : -found - 2;
             int count = (int) Math.min(target.remaining(), starts[number + 1] - at);
-            source.read(
-                    number, (int) (at - starts[number]), target.slice(target.position(), count));
+            source.read(number, (int) (at - starts[number]), target.slice(target.position(), count));
             target.position(target.position() + count);
             at += count;
         }

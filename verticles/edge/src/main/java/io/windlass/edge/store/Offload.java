@@ -118,8 +118,7 @@ public final class Offload {
         byte[] content = new byte[CHUNK_BYTES];
         try (DiskReader file = disk.reader(path)) {
             for (long at = 0; at < file.bytes(); at += CHUNK_BYTES) {
-                StoredChunk chunk =
-                        StoredChunk.of(content, file.read(at, ByteBuffer.wrap(content)));
+                StoredChunk chunk = StoredChunk.of(content, file.read(at, ByteBuffer.wrap(content)));
                 chunk.put(store, folder, content);
                 chunk.get(store, folder);
                 chunks.add(chunk);

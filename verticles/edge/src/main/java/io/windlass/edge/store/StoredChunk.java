@@ -64,9 +64,7 @@ public record StoredChunk(String sha256, int bytes) {
      */
     public byte[] get(ObjectStore store, String folder) throws IOException {
         String name = "the object " + store.place() + "/" + key(folder);
-        byte[] packed =
-                store.get(key(folder))
-                        .orElseThrow(() -> new DamagedObjectException(name + " is missing"));
+        byte[] packed = store.get(key(folder)).orElseThrow(() -> new DamagedObjectException(name + " is missing"));
         byte[] content = new byte[bytes];
         try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed), BUFFER_BYTES)) {
             if (in.readNBytes(content, 0, bytes) == bytes && of(content, bytes).equals(this)) {

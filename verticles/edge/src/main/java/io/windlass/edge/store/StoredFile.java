@@ -37,7 +37,8 @@ record StoredFile(String path, String place, String folder, List<StoredChunk> ch
         if (content.isEmpty()) {
             return Optional.empty();
         }
-        List<String> lines = new String(content.get(), StandardCharsets.UTF_8).lines().toList();
+        List<String> lines =
+                new String(content.get(), StandardCharsets.UTF_8).lines().toList();
         int last = lines.size() - 1;
         if (last < HEAD_LINES
                 || !lines.get(0).equals(FORMAT)

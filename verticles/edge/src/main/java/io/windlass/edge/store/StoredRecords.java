@@ -39,8 +39,7 @@ final class StoredRecords {
     /** A value that changes when a local file is replaced; empty if there is no such file. */
     Optional<List<Object>> version(String path) throws IOException {
         try {
-            BasicFileAttributes file =
-                    Files.readAttributes(disk.root().resolve(path), BasicFileAttributes.class);
+            BasicFileAttributes file = Files.readAttributes(disk.root().resolve(path), BasicFileAttributes.class);
             return Optional.of(Arrays.asList(file.fileKey(), file.size(), file.lastModifiedTime()));
         } catch (NoSuchFileException gone) {
             return Optional.empty();

@@ -34,8 +34,7 @@ public final class StoredView implements ReadableDisk {
     /** A view whose reads wait for the store. */
     public static StoredView waiting(ReadableDisk local, ObjectStores stores) {
         return new StoredView(
-                local,
-                file -> ChunkedFile.waiting(stores.at(file.place()), file.folder(), file.chunks()));
+                local, file -> ChunkedFile.waiting(stores.at(file.place()), file.folder(), file.chunks()));
     }
 
     @Override
@@ -58,9 +57,7 @@ public final class StoredView implements ReadableDisk {
     public Optional<byte[]> read(String path) throws IOException {
         Optional<byte[]> content = local.read(path);
         Optional<StoredFile> stored = content.isEmpty() ? stored(path) : Optional.empty();
-        return stored.isEmpty()
-                ? content
-                : Optional.of(ChunkedFile.whole(opener.open(stored.get())));
+        return stored.isEmpty() ? content : Optional.of(ChunkedFile.whole(opener.open(stored.get())));
     }
 
     @Override
@@ -78,8 +75,6 @@ public final class StoredView implements ReadableDisk {
     }
 
     private Optional<StoredFile> stored(String path) throws IOException {
-        return path.startsWith(ARCHIVE)
-                ? StoredFile.read(local, path + StoredFile.ENDING)
-                : Optional.empty();
+        return path.startsWith(ARCHIVE) ? StoredFile.read(local, path + StoredFile.ENDING) : Optional.empty();
     }
 }

@@ -20,12 +20,11 @@ class CallersTest {
     private final Random random = new Random(7);
     private final KeySecret old = KeySecret.draw(random);
     private final KeySecret young = KeySecret.draw(random);
-    private final Callers callers =
-            new Callers(
-                    List.of(
-                            old.key("4294967295", "read").orElseThrow(),
-                            young.key("4294967295", "read+score").orElseThrow()),
-                    () -> Quota.UNLIMITED);
+    private final Callers callers = new Callers(
+            List.of(
+                    old.key("4294967295", "read").orElseThrow(),
+                    young.key("4294967295", "read+score").orElseThrow()),
+            () -> Quota.UNLIMITED);
 
     @Test
     void withoutKeysEverybodyMayDoEverything() {
@@ -51,10 +50,7 @@ class CallersTest {
     }
 
     private Optional<Caller> basic(String pair) {
-        return find(
-                "basic "
-                        + Base64.getEncoder()
-                                .encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
+        return find("basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
@@ -78,7 +74,8 @@ class CallersTest {
 
     @Test
     void aKeyIsItsLineAndTheLineHasNoSecret() {
-        ApiKey key = old.key("7", "read+write+score+operate+wallet:write:family:").orElseThrow();
+        ApiKey key =
+                old.key("7", "read+write+score+operate+wallet:write:family:").orElseThrow();
         assertEquals(Optional.of(key), ApiKey.read(key.line()));
         assertFalse(key.line().contains(old.secret()));
     }
@@ -109,10 +106,9 @@ class CallersTest {
         Caller unchanged = callers.ofKey(old.text()).orElseThrow();
         Caller narrowed = callers.ofKey(young.text()).orElseThrow();
 
-        callers.configure(
-                List.of(
-                        old.key("4294967295", "read").orElseThrow(),
-                        young.key("4294967295", "score").orElseThrow()));
+        callers.configure(List.of(
+                old.key("4294967295", "read").orElseThrow(),
+                young.key("4294967295", "score").orElseThrow()));
 
         assertTrue(unchanged.isValid());
         assertFalse(narrowed.isValid());
@@ -134,7 +130,8 @@ class CallersTest {
     void otherTenantsRunTheClusterOnlyWithoutAnOwnerOrUnderTheOldRule() {
         ApiKey other = old.key("2", "operate").orElseThrow();
         List<ApiKey> owned = List.of(other, young.key("0", "operate").orElseThrow());
-        List<ApiKey> unowned = List.of(other, young.key("0", "keys:operate+read").orElseThrow());
+        List<ApiKey> unowned =
+                List.of(other, young.key("0", "keys:operate+read").orElseThrow());
 
         assertFalse(of(owned, false).mayRunCluster(other.principal()));
         assertTrue(of(owned, false).mayRunCluster(owned.get(1).principal()));

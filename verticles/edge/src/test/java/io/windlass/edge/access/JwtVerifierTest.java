@@ -28,8 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tokens are signed here with the JDK, as a provider signs them. */
 class JwtVerifierTest {
-    private static final JwtSettings SETTINGS =
-            new JwtSettings("keys", "https://id.example", "windlass", "sub", 3);
+    private static final JwtSettings SETTINGS = new JwtSettings("keys", "https://id.example", "windlass", "sub", 3);
     private static final String RS256 = "{\"alg\":\"RS256\",\"kid\":\"k1\"}";
 
     private static Vertx vertx;
@@ -41,23 +40,21 @@ class JwtVerifierTest {
         vertx = Vertx.vertx();
         rsa = pair("RSA", 2_048);
         RSAPublicKey key = (RSAPublicKey) rsa.getPublic();
-        JsonObject jwk =
-                JsonObject.of(
-                        "kty",
-                        "RSA",
-                        "kid",
-                        "k1",
-                        "e",
-                        "AQAB",
-                        "n",
-                        encode(key.getModulus().toByteArray()));
+        JsonObject jwk = JsonObject.of(
+                "kty",
+                "RSA",
+                "kid",
+                "k1",
+                "e",
+                "AQAB",
+                "n",
+                encode(key.getModulus().toByteArray()));
         JsonObject forEncryption =
                 jwk.copy().put("use", "enc").put("alg", "RSA-OAEP").put("kid", "k2");
-        verifier =
-                JwtVerifier.of(
-                        vertx,
-                        SETTINGS,
-                        JsonObject.of("keys", JsonArray.of(forEncryption, jwk)).encode());
+        verifier = JwtVerifier.of(
+                vertx,
+                SETTINGS,
+                JsonObject.of("keys", JsonArray.of(forEncryption, jwk)).encode());
     }
 
     @AfterAll
@@ -67,7 +64,8 @@ class JwtVerifierTest {
 
     @Test
     void aTokenOfTheProviderStandsForItsSubjectUntilItExpires() throws Exception {
-        Principal user = verifier.user(token(RS256, claims(), "SHA256withRSA", rsa)).orElseThrow();
+        Principal user =
+                verifier.user(token(RS256, claims(), "SHA256withRSA", rsa)).orElseThrow();
 
         assertEquals(Optional.of("ann"), user.user());
         assertEquals(3, user.tenant());
@@ -78,32 +76,24 @@ class JwtVerifierTest {
 
     @Test
     void aTokenWithAWrongOrMissingClaimIsRefused() throws Exception {
-        List<JsonObject> wrong =
-                new ArrayList<>(
-                        List.of(
-                                claims().put("iss", "https://other.example"),
-                                claims().put("aud", "shop"),
-                                claims().put("exp", 1_000),
-                                claims().put("nbf", 3_999_999_999L),
-                                claims().put("sub", "")));
+        List<JsonObject> wrong = new ArrayList<>(List.of(
+                claims().put("iss", "https://other.example"),
+                claims().put("aud", "shop"),
+                claims().put("exp", 1_000),
+                claims().put("nbf", 3_999_999_999L),
+                claims().put("sub", "")));
         for (String name : claims().fieldNames()) {
             wrong.add(claims());
             wrong.get(wrong.size() - 1).remove(name);
         }
         for (JsonObject claims : wrong) {
-            assertEquals(
-                    Optional.empty(),
-                    verifier.user(token(RS256, claims, "SHA256withRSA", rsa)),
-                    claims.encode());
-            String changed =
-                    Stream.of("iss", "aud", "exp", "nbf", "sub")
-                            .filter(
-                                    name ->
-                                            !Objects.equals(
-                                                    claims.getValue(name), claims().getValue(name)))
-                            .findFirst()
-                            .orElseThrow();
-            String why = verifier.refusal(token(RS256, claims, "SHA256withRSA", rsa)).orElseThrow();
+            assertEquals(Optional.empty(), verifier.user(token(RS256, claims, "SHA256withRSA", rsa)), claims.encode());
+            String changed = Stream.of("iss", "aud", "exp", "nbf", "sub")
+                    .filter(name -> !Objects.equals(claims.getValue(name), claims().getValue(name)))
+                    .findFirst()
+                    .orElseThrow();
+            String why =
+                    verifier.refusal(token(RS256, claims, "SHA256withRSA", rsa)).orElseThrow();
             assertTrue(why.startsWith("the JWT's " + changed), why);
         }
     }
@@ -112,15 +102,14 @@ class JwtVerifierTest {
     void aTokenThatTheProviderHasNotSignedIsRefused() throws Exception {
         String unsigned = encode("{\"alg\":\"none\"}") + "." + encode(claims().encode());
         String symmetric = encode("{\"alg\":\"HS256\"}") + "." + encode(claims().encode());
-        for (String token :
-                List.of(
-                        token(RS256, claims(), "SHA256withRSA", pair("RSA", 1_024)),
-                        unsigned,
-                        unsigned + ".",
-                        unsigned + ".AA",
-                        symmetric + "." + encode(Hmac.of(rsa.getPublic().getEncoded(), symmetric)),
-                        "a.b.c",
-                        "")) {
+        for (String token : List.of(
+                token(RS256, claims(), "SHA256withRSA", pair("RSA", 1_024)),
+                unsigned,
+                unsigned + ".",
+                unsigned + ".AA",
+                symmetric + "." + encode(Hmac.of(rsa.getPublic().getEncoded(), symmetric)),
+                "a.b.c",
+                "")) {
             assertEquals(Optional.empty(), verifier.user(token), token);
         }
     }
@@ -129,39 +118,23 @@ class JwtVerifierTest {
     void aKeyInPemVerifiesAlsoWithTheLineEndsOfWindows() throws Exception {
         KeyPair curve = pair("EC", 256);
 
-        assertTrue(
-                JwtVerifier.of(vertx, SETTINGS, pem(rsa))
-                        .user(token(RS256, claims(), "SHA256withRSA", rsa))
-                        .isPresent());
-        assertTrue(
-                JwtVerifier.of(vertx, SETTINGS, pem(curve))
-                        .user(
-                                token(
-                                        "{\"alg\":\"ES256\"}",
-                                        claims(),
-                                        "SHA256withECDSAinP1363Format",
-                                        curve))
-                        .isPresent());
+        assertTrue(JwtVerifier.of(vertx, SETTINGS, pem(rsa))
+                .user(token(RS256, claims(), "SHA256withRSA", rsa))
+                .isPresent());
+        assertTrue(JwtVerifier.of(vertx, SETTINGS, pem(curve))
+                .user(token("{\"alg\":\"ES256\"}", claims(), "SHA256withECDSAinP1363Format", curve))
+                .isPresent());
     }
 
     @Test
     void aFileWithoutAPublicKeyIsRefused() {
-        for (String text :
-                List.of("{}", "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AAAA\"}]}", "<html>", "")) {
+        for (String text : List.of("{}", "{\"keys\":[{\"kty\":\"oct\",\"k\":\"AAAA\"}]}", "<html>", "")) {
             assertThrows(IOException.class, () -> JwtVerifier.of(vertx, SETTINGS, text), text);
         }
     }
 
     private static JsonObject claims() {
-        return JsonObject.of(
-                "iss",
-                "https://id.example",
-                "aud",
-                "windlass",
-                "sub",
-                "ann",
-                "exp",
-                4_000_000_000L);
+        return JsonObject.of("iss", "https://id.example", "aud", "windlass", "sub", "ann", "exp", 4_000_000_000L);
     }
 
     private static KeyPair pair(String algorithm, int bits) throws GeneralSecurityException {

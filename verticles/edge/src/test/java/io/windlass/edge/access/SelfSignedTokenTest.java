@@ -20,7 +20,8 @@ class SelfSignedTokenTest {
     @Test
     void aTokenHasOnlyTheScopesOfItsKey() {
         String all = "4000000000 read+write+score+operate /v1";
-        assertEquals(Set.of(Scope.SCORE), CallersTest.scopes(caller("score", all).orElseThrow()));
+        assertEquals(
+                Set.of(Scope.SCORE), CallersTest.scopes(caller("score", all).orElseThrow()));
         assertEquals(Set.of(Scope.READ), CallersTest.scopes(caller("read", all).orElseThrow()));
         assertEquals(
                 Set.of(),

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class BinaryCallTest {
     private static final int ECHO = 301;
 
-    private final BinaryFixture server =
-            new BinaryFixture(BinarySettings.CREDIT, BinaryFixture.PATIENT);
+    private final BinaryFixture server = new BinaryFixture(BinarySettings.CREDIT, BinaryFixture.PATIENT);
     private BinaryClient client;
 
     @BeforeEach
@@ -97,8 +96,7 @@ class BinaryCallTest {
         return call(client, endpoint, body);
     }
 
-    private static CallReply call(BinaryClient client, int endpoint, String body)
-            throws IOException {
+    private static CallReply call(BinaryClient client, int endpoint, String body) throws IOException {
         Frame reply = client.call(endpoint, body).expect(BinaryClient.CALL_REPLY);
         return CallReply.read(Unpooled.wrappedBuffer(reply.payload())).orElseThrow();
     }

@@ -49,21 +49,13 @@ final class BinaryFixture implements AutoCloseable {
     /** Of a node in a cluster. */
     static BinaryFixture with(LeaderMap leaders) {
         return new BinaryFixture(
-                BinarySettings.CREDIT,
-                PATIENT,
-                () -> Quota.UNLIMITED,
-                Optional.empty(),
-                Optional.of(leaders));
+                BinarySettings.CREDIT, PATIENT, () -> Quota.UNLIMITED, Optional.empty(), Optional.of(leaders));
     }
 
     /** That speaks TLS. */
     static BinaryFixture withTls(TlsFiles files) {
         return new BinaryFixture(
-                BinarySettings.CREDIT,
-                PATIENT,
-                () -> Quota.UNLIMITED,
-                Optional.of(files),
-                Optional.empty());
+                BinarySettings.CREDIT, PATIENT, () -> Quota.UNLIMITED, Optional.of(files), Optional.empty());
     }
 
     /** Creates a fixture whose callers have a quota of {@code commands}. */
@@ -82,20 +74,11 @@ final class BinaryFixture implements AutoCloseable {
             Supplier<Quota> quotas,
             Optional<TlsFiles> tls,
             Optional<LeaderMap> leaders) {
-        List<ApiKey> keys =
-                List.of(
-                        writer.key("7", "write").orElseThrow(),
-                        reader.key("8", "read").orElseThrow());
-        BinarySettings settings =
-                new BinarySettings(
-                        new Address("127.0.0.1", 0),
-                        tls,
-                        65_536,
-                        credit,
-                        new ConnectionBounds(100, 2),
-                        times);
-        SharedBinary alone =
-                SharedBinary.of(registry, new Callers(keys, quotas), connections, room, replies);
+        List<ApiKey> keys = List.of(
+                writer.key("7", "write").orElseThrow(), reader.key("8", "read").orElseThrow());
+        BinarySettings settings = new BinarySettings(
+                new Address("127.0.0.1", 0), tls, 65_536, credit, new ConnectionBounds(100, 2), times);
+        SharedBinary alone = SharedBinary.of(registry, new Callers(keys, quotas), connections, room, replies);
         SharedBinary shared = leaders.map(alone::with).orElse(alone);
         verticle = new BinaryVerticle(settings, List.of(new EchoFeature()), service, shared);
         vertx.deployVerticle(verticle).await();

@@ -35,8 +35,7 @@ class BinaryLimitsTest {
     void aFrameThatStaysHalfIsToldSo() throws IOException {
         try (BinaryFixture server = fixture(new BinaryTimes(LONG, SHORT, LONG));
                 BinaryClient client = server.greeted()) {
-            byte[] frame =
-                    BinaryClient.frame(BinaryClient.TRANSFERS, 1, 1, 7, BinaryFixture.commands(1));
+            byte[] frame = BinaryClient.frame(BinaryClient.TRANSFERS, 1, 1, 7, BinaryFixture.commands(1));
             client.send(frame).send(Arrays.copyOf(frame, 40));
             assertEquals(1, client.next().expect(BinaryClient.TRANSFERS_REPLY).items());
             assertTimedOut(client);
@@ -83,21 +82,15 @@ class BinaryLimitsTest {
         try (BinaryFixture server = fixture(BinaryFixture.PATIENT);
                 BinaryClient client = server.greeted()) {
             byte[] commands = BinaryFixture.commands(BinarySettings.ITEMS_MAX);
-            Thread sender =
-                    new Thread(
-                            () -> {
-                                try {
-                                    for (int i = 0; i < frames; i++) {
-                                        client.send(
-                                                BinaryClient.TRANSFERS,
-                                                BinarySettings.ITEMS_MAX,
-                                                i,
-                                                commands);
-                                    }
-                                } catch (IOException e) {
-                                    throw new AssertionError(e);
-                                }
-                            });
+            Thread sender = new Thread(() -> {
+                try {
+                    for (int i = 0; i < frames; i++) {
+                        client.send(BinaryClient.TRANSFERS, BinarySettings.ITEMS_MAX, i, commands);
+                    }
+                } catch (IOException e) {
+                    throw new AssertionError(e);
+                }
+            });
             sender.start();
             // It stands still with most of the frames in the sockets or not sent.
             int[] seen = {-1};
@@ -105,7 +98,8 @@ class BinaryLimitsTest {
             Await.until(() -> stands(server, seen, since));
             assertTrue(seen[0] < frames * BinarySettings.ITEMS_MAX / 2, "" + seen[0]);
             for (int i = 0; i < frames; i++) {
-                assertEquals(i, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
+                assertEquals(
+                        i, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
             }
             sender.join();
         }
@@ -114,13 +108,12 @@ class BinaryLimitsTest {
     @Test
     void framesInPiecesTakeMemoryThatIsThereAndGiveItBack() throws Exception {
         int half = 32 + BinarySettings.ITEMS_MAX * 32;
-        byte[] frame =
-                BinaryClient.frame(
-                        BinaryClient.TRANSFERS,
-                        BinarySettings.ITEMS_MAX,
-                        1,
-                        7,
-                        BinaryFixture.commands(BinarySettings.ITEMS_MAX));
+        byte[] frame = BinaryClient.frame(
+                BinaryClient.TRANSFERS,
+                BinarySettings.ITEMS_MAX,
+                1,
+                7,
+                BinaryFixture.commands(BinarySettings.ITEMS_MAX));
         try (BinaryFixture server = fixture(BinaryFixture.PATIENT)) {
             server.room.tryAcquire(BinaryFixture.ROOM_BYTES - half / 2);
             try (BinaryClient client = server.greeted()) {
@@ -151,7 +144,8 @@ class BinaryLimitsTest {
             client.send(BinaryClient.TRANSFERS, 1, 1, BinaryFixture.commands(1));
             Await.until(() -> server.service.held() == 1);
             stopped = server.stop();
-            assertEquals(2_000, client.next().expect(BinaryClient.GO_AWAY).payload().getInt(0));
+            assertEquals(
+                    2_000, client.next().expect(BinaryClient.GO_AWAY).payload().getInt(0));
             client.send(BinaryClient.TRANSFERS, 1, 2, BinaryFixture.commands(1));
             Await.until(() -> server.service.held() == 2);
             server.service.release();
@@ -188,16 +182,15 @@ class BinaryLimitsTest {
             client.send(BinaryClient.HELLO, 0, 1, new byte[0]);
             assertEquals(ProtocolError.HELLO_EXPECTED.number(), client.next().error());
             String metrics = server.registry.scrape();
-            for (String line :
-                    new String[] {
-                        "windlass_binary_connections 1",
-                        "windlass_binary_latency_seconds_count{type=\"HELLO\"} 1",
-                        "windlass_binary_frames_total{type=\"TRANSFERS\"} 1",
-                        "windlass_binary_frames_total{type=\"RESOLVE\"} 1",
-                        "windlass_binary_items_total 3",
-                        "windlass_binary_errors_total{error=\"HELLO_EXPECTED\"} 1",
-                        "windlass_binary_latency_seconds_count{type=\"TRANSFERS\"} 1"
-                    }) {
+            for (String line : new String[] {
+                "windlass_binary_connections 1",
+                "windlass_binary_latency_seconds_count{type=\"HELLO\"} 1",
+                "windlass_binary_frames_total{type=\"TRANSFERS\"} 1",
+                "windlass_binary_frames_total{type=\"RESOLVE\"} 1",
+                "windlass_binary_items_total 3",
+                "windlass_binary_errors_total{error=\"HELLO_EXPECTED\"} 1",
+                "windlass_binary_latency_seconds_count{type=\"TRANSFERS\"} 1"
+            }) {
                 assertTrue(metrics.contains(line), () -> line + " is not in\n" + metrics);
             }
         }

@@ -107,7 +107,8 @@ class BinaryPortTest {
         try (BinaryClient client = server.greeted()) {
             for (int i = 0; i < 5; i++) {
                 client.send(BinaryClient.TRANSFERS, 1_000, i, BinaryFixture.commands(1_000));
-                assertEquals(i, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
+                assertEquals(
+                        i, client.next().expect(BinaryClient.TRANSFERS_REPLY).correlation());
             }
             client.resolve("a");
             assertEquals(1_000 + 5 * 1_000, client.creditGiven());
@@ -130,7 +131,8 @@ class BinaryPortTest {
     void whoHasNoKeyIsToldSo() throws IOException {
         for (String key : new String[] {"", "windlass", server.writer.text() + "0"}) {
             try (BinaryClient client = server.connect()) {
-                assertEquals(ProtocolError.UNAUTHORIZED.number(), client.hello(key).error());
+                assertEquals(
+                        ProtocolError.UNAUTHORIZED.number(), client.hello(key).error());
                 assertEquals(Optional.empty(), client.read());
             }
             Await.until(() -> server.connections() == 0);

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The binary port with the certificate of HTTP. */
 class BinaryTlsTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private TestCertificate certificate;
     private BinaryFixture server;
 

@@ -34,8 +34,7 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
     private static final int OPERATION_AT = 42;
     private static final int AMOUNT_AT = 32;
 
-    private static final Field<String> NAME =
-            Field.path("name", FieldTypes.words(100_000), "alice");
+    private static final Field<String> NAME = Field.path("name", FieldTypes.words(100_000), "alice");
     private static final Field<String> HOW = Field.optional("how", FieldTypes.words(8), "loud");
 
     /** It has no state. */
@@ -85,7 +84,8 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
         public void answered(int index, Answer answer, boolean replayed) {
             int at = index * ResultLayout.BYTES;
             LittleEndian.u32(results, at, index);
-            int code = answer instanceof Rejected rejected ? rejected.rejection().number() : 0;
+            int code =
+                    answer instanceof Rejected rejected ? rejected.rejection().number() : 0;
             LittleEndian.u16(results, at + 4, code);
             long amount = LittleEndian.u64(commands, index * TransferLayout.BYTES + AMOUNT_AT);
             LittleEndian.u64(results, at + 24, amount);
@@ -109,14 +109,13 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
 
     @Override
     public List<PackedKind<Nothing>> packed() {
-        return List.of(
-                new PackedKind<>(
-                        FrameType.TRANSFERS.number(),
-                        Endpoint.Scope.WRITE,
-                        TransferLayout.BYTES,
-                        ResultLayout.BYTES,
-                        EchoFeature::open,
-                        EchoFeature::handleOf));
+        return List.of(new PackedKind<>(
+                FrameType.TRANSFERS.number(),
+                Endpoint.Scope.WRITE,
+                TransferLayout.BYTES,
+                ResultLayout.BYTES,
+                EchoFeature::open,
+                EchoFeature::handleOf));
     }
 
     /** An operation of 0 is no operation. */
@@ -132,14 +131,11 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
 
     /** The handle of a name is its length. */
     private static Verb.Inquiry<Nothing> handleOf(int tenant, String name) {
-        Answer answer =
-                Answer.done(
-                        out -> {
-                            out.number("handle", name.length());
-                            out.number("detail", tenant);
-                        });
-        return new Verb.Inquiry<>(
-                Route.of(tenant, name), (state, now) -> new Finding.Found<>(answer));
+        Answer answer = Answer.done(out -> {
+            out.number("handle", name.length());
+            out.number("detail", tenant);
+        });
+        return new Verb.Inquiry<>(Route.of(tenant, name), (state, now) -> new Finding.Found<>(answer));
     }
 
     @Override
@@ -175,30 +171,24 @@ final class EchoFeature implements Feature<EchoFeature.Nothing> {
     /** Endpoints that echo a name; their commands go to the service. */
     @Override
     public List<Endpoint<Nothing>> endpoints() {
-        return List.of(
-                new Endpoint<>(
-                        301,
-                        Endpoint.Method.POST,
-                        "/v1/echo/{name}",
-                        Endpoint.Scope.WRITE,
-                        "Echoes",
-                        List.of(NAME, HOW),
-                        Optional.empty(),
-                        new Verb.Ask<>(
-                                Result.of(Result.Member.of(NAME)),
-                                request -> Read.good(echo(request)))));
+        return List.of(new Endpoint<>(
+                301,
+                Endpoint.Method.POST,
+                "/v1/echo/{name}",
+                Endpoint.Scope.WRITE,
+                "Echoes",
+                List.of(NAME, HOW),
+                Optional.empty(),
+                new Verb.Ask<>(Result.of(Result.Member.of(NAME)), request -> Read.good(echo(request)))));
     }
 
     private static Verb.Inquiry<Nothing> echo(Request request) {
         String name = request.get(NAME);
-        Answer answer =
-                Answer.done(
-                        out -> {
-                            out.text("name", name);
-                            request.find(HOW).ifPresent(how -> out.text("how", how));
-                        });
-        return new Verb.Inquiry<>(
-                Route.of(request.tenant(), name), (state, now) -> new Finding.Found<>(answer));
+        Answer answer = Answer.done(out -> {
+            out.text("name", name);
+            request.find(HOW).ifPresent(how -> out.text("how", how));
+        });
+        return new Verb.Inquiry<>(Route.of(request.tenant(), name), (state, now) -> new Finding.Found<>(answer));
     }
 
     @Override

@@ -58,8 +58,7 @@ final class EchoService implements Service {
     }
 
     @Override
-    public synchronized <S> void callPacked(
-            Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
+    public synchronized <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
         if (breaks) {
             breaks = false;
             throw new IllegalStateException("the service is broken");
@@ -83,8 +82,7 @@ final class EchoService implements Service {
     }
 
     @Override
-    public synchronized <S> void call(
-            Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
+    public synchronized <S> void call(Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
         if (breaks) {
             breaks = false;
             throw new IllegalStateException("the service is broken");
@@ -97,10 +95,7 @@ final class EchoService implements Service {
 
     @Override
     public <S> void callAll(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies) {
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         Reply done = Reply.at(Answer.done(out -> {}), NOW);
         onReplies.accept(Collections.nCopies(requests.size(), done));
     }

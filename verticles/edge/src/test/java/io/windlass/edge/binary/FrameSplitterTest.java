@@ -53,18 +53,17 @@ class FrameSplitterTest {
     @Test
     void aWholeFrameIsNotCopied() {
         List<ByteBuf> payloads = new ArrayList<>();
-        FrameSplitter.Receiver keeping =
-                new FrameSplitter.Receiver() {
-                    @Override
-                    public void frame(FrameHeader header, ByteBuf payload) {
-                        payloads.add(payload);
-                    }
+        FrameSplitter.Receiver keeping = new FrameSplitter.Receiver() {
+            @Override
+            public void frame(FrameHeader header, ByteBuf payload) {
+                payloads.add(payload);
+            }
 
-                    @Override
-                    public void broken(Breach why) {
-                        throw new AssertionError(why.toString());
-                    }
-                };
+            @Override
+            public void broken(Breach why) {
+                throw new AssertionError(why.toString());
+            }
+        };
         new FrameSplitter(PAYLOAD_BYTES_MAX, keeping).feed(Unpooled.wrappedBuffer(credit));
         assertSame(credit, payloads.get(0).array());
     }
@@ -119,8 +118,7 @@ class FrameSplitterTest {
 
     @Test
     void anItemCountThatDoesNotFitTheLengthIsRefused() {
-        byte[] transfers =
-                Frames.bytes(new Transfers(List.of(new RandomPayloads(1).command())), 1, 0);
+        byte[] transfers = Frames.bytes(new Transfers(List.of(new RandomPayloads(1).command())), 1, 0);
         transfers[12] = 2;
         feed(transfers);
         assertBroken(ProtocolError.WRONG_LENGTH);
@@ -169,21 +167,18 @@ class FrameSplitterTest {
     void aReceiverMayEndTheSplitterWhileItReads() {
         List<Credit> read = new ArrayList<>();
         FrameSplitter[] own = new FrameSplitter[1];
-        own[0] =
-                new FrameSplitter(
-                        PAYLOAD_BYTES_MAX,
-                        new FrameSplitter.Receiver() {
-                            @Override
-                            public void frame(FrameHeader header, ByteBuf payload) {
-                                own[0].end();
-                                read.add(Credit.read(payload).orElseThrow());
-                            }
+        own[0] = new FrameSplitter(PAYLOAD_BYTES_MAX, new FrameSplitter.Receiver() {
+            @Override
+            public void frame(FrameHeader header, ByteBuf payload) {
+                own[0].end();
+                read.add(Credit.read(payload).orElseThrow());
+            }
 
-                            @Override
-                            public void broken(Breach why) {
-                                throw new AssertionError(why.toString());
-                            }
-                        });
+            @Override
+            public void broken(Breach why) {
+                throw new AssertionError(why.toString());
+            }
+        });
         own[0].feed(Unpooled.wrappedBuffer(credit, 0, 33));
         own[0].feed(Unpooled.wrappedBuffer(Arrays.copyOfRange(credit, 33, 36), credit));
         assertEquals(List.of(new Credit(7)), read);
@@ -214,7 +209,8 @@ class FrameSplitterTest {
     }
 
     private void assertBroken(ProtocolError error) {
-        assertEquals(List.of(error), frames.breaches().stream().map(Breach::error).toList());
+        assertEquals(
+                List.of(error), frames.breaches().stream().map(Breach::error).toList());
         assertEquals(0, splitter.heldBytes());
     }
 }

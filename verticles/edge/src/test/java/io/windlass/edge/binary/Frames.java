@@ -35,7 +35,9 @@ final class Frames implements FrameSplitter.Receiver {
 
     /** The payloads that came. */
     List<Payload> payloads() {
-        return frames.stream().<Payload>map(frame -> frame.payload().orElseThrow()).toList();
+        return frames.stream()
+                .<Payload>map(frame -> frame.payload().orElseThrow())
+                .toList();
     }
 
     /** A whole frame. */

@@ -23,70 +23,51 @@ import org.junit.jupiter.api.TestFactory;
  * them anew; a build that needs it has changed what clients see.
  */
 class GoldenFramesTest {
-    private static final Path SOURCES =
-            Path.of("src/test/resources/io/windlass/edge/binary/frames");
+    private static final Path SOURCES = Path.of("src/test/resources/io/windlass/edge/binary/frames");
     private static final long CORRELATION = 0x2827262524232221L;
     private static final int TENANT = 0x34333231;
     private static final int BYTES_PER_LINE = 16;
 
-    private static final List<Payload> PAYLOADS =
-            List.of(
-                    new Hello(0x1817161514131211L, "windlass_key", "agent \u20ac"),
-                    new HelloReply(0x1817161514131211L, 0xF4F3F2F1L, 0x54535251, 8192, TENANT),
-                    new Call(0x04030201, Unpooled.wrappedBuffer(utf8("{\"a\":\"\u20ac\"}"))),
-                    new CallReply(
-                            422,
-                            CallReply.REPLAYED,
-                            0xF4F3F2F1L,
-                            "1:18",
-                            Unpooled.wrappedBuffer(utf8("{}"))),
-                    new Transfers(
-                            List.of(
-                                    new TransferCommand(
-                                            TransferOp.CAPTURE,
-                                            new UUID(0x0807060504030201L, 0x100f0e0d0c0b0a09L),
-                                            0x1817161514131211L,
-                                            0x2827262524232221L,
-                                            -2,
-                                            978,
-                                            TransferLayout.FINAL,
-                                            0xF2F1,
-                                            3600,
-                                            0xF4F3F2F1L,
-                                            0x3837363534333231L))),
-                    new TransfersReply(
-                            List.of(
-                                    new TransferResult(
-                                            0,
-                                            1024,
-                                            TransferResult.REPLAYED | TransferResult.FROM_KNOWN,
-                                            0x1817161514131211L,
-                                            0x2827262524232221L,
-                                            -2,
-                                            0,
-                                            3))),
-                    new Resolve(5, List.of("alice", "", "b \u20ac")),
-                    new ResolveReply(
-                            List.of(
-                                    new ResolveReply.Handle(
-                                            0x1817161514131211L, 0x2827262524232221L),
-                                    new ResolveReply.Handle(0, 16))),
-                    new Credit(0xF4F3F2F1L),
-                    new GoAway(30_000),
-                    new Moved(
-                            0xF4F3F2F1L,
-                            List.of(
-                                    new Moved.Place(0, 0x7FF, 7070, "b.example"),
-                                    new Moved.Place(0x800, 0xFFF, 7071, "::1"))),
-                    new Breach(ProtocolError.BAD_CHECKSUM, "why \u20ac"));
+    private static final List<Payload> PAYLOADS = List.of(
+            new Hello(0x1817161514131211L, "windlass_key", "agent \u20ac"),
+            new HelloReply(0x1817161514131211L, 0xF4F3F2F1L, 0x54535251, 8192, TENANT),
+            new Call(0x04030201, Unpooled.wrappedBuffer(utf8("{\"a\":\"\u20ac\"}"))),
+            new CallReply(422, CallReply.REPLAYED, 0xF4F3F2F1L, "1:18", Unpooled.wrappedBuffer(utf8("{}"))),
+            new Transfers(List.of(new TransferCommand(
+                    TransferOp.CAPTURE,
+                    new UUID(0x0807060504030201L, 0x100f0e0d0c0b0a09L),
+                    0x1817161514131211L,
+                    0x2827262524232221L,
+                    -2,
+                    978,
+                    TransferLayout.FINAL,
+                    0xF2F1,
+                    3600,
+                    0xF4F3F2F1L,
+                    0x3837363534333231L))),
+            new TransfersReply(List.of(new TransferResult(
+                    0,
+                    1024,
+                    TransferResult.REPLAYED | TransferResult.FROM_KNOWN,
+                    0x1817161514131211L,
+                    0x2827262524232221L,
+                    -2,
+                    0,
+                    3))),
+            new Resolve(5, List.of("alice", "", "b \u20ac")),
+            new ResolveReply(List.of(
+                    new ResolveReply.Handle(0x1817161514131211L, 0x2827262524232221L), new ResolveReply.Handle(0, 16))),
+            new Credit(0xF4F3F2F1L),
+            new GoAway(30_000),
+            new Moved(
+                    0xF4F3F2F1L,
+                    List.of(new Moved.Place(0, 0x7FF, 7070, "b.example"), new Moved.Place(0x800, 0xFFF, 7071, "::1"))),
+            new Breach(ProtocolError.BAD_CHECKSUM, "why \u20ac"));
 
     @TestFactory
     Stream<DynamicTest> aFrameOfEachTypeStaysAsItIs() {
         return PAYLOADS.stream()
-                .map(
-                        payload ->
-                                DynamicTest.dynamicTest(
-                                        payload.type().name(), () -> assertStays(payload)));
+                .map(payload -> DynamicTest.dynamicTest(payload.type().name(), () -> assertStays(payload)));
     }
 
     private static void assertStays(Payload payload) throws IOException {
@@ -107,8 +88,7 @@ class GoldenFramesTest {
 
     private static byte[] golden(String name) throws IOException {
         try (InputStream file = GoldenFramesTest.class.getResourceAsStream("frames/" + name)) {
-            String text =
-                    file == null ? "" : new String(file.readAllBytes(), StandardCharsets.US_ASCII);
+            String text = file == null ? "" : new String(file.readAllBytes(), StandardCharsets.US_ASCII);
             return HexFormat.of().parseHex(text.replaceAll("\\s", ""));
         }
     }

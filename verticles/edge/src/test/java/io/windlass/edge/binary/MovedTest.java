@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class MovedTest {
     private static final long MOVED = 1L << BinaryClient.MOVED;
 
-    private final AtomicReference<Optional<Moved>> leaders =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Optional<Moved>> leaders = new AtomicReference<>(Optional.empty());
     private final BinaryFixture server = BinaryFixture.with(leaders::get);
 
     @AfterEach
@@ -37,8 +36,7 @@ class MovedTest {
                 leaders.set(Optional.of(news));
                 // then
                 BinaryClient.Frame frame = client.next().expect(BinaryClient.MOVED);
-                assertEquals(
-                        Optional.of(news), Moved.read(Unpooled.wrappedBuffer(frame.payload())));
+                assertEquals(Optional.of(news), Moved.read(Unpooled.wrappedBuffer(frame.payload())));
             }
         }
     }

@@ -13,8 +13,7 @@ import java.util.Map;
 
 /** A layout of the page, held against bytes whose fields are known. */
 final class PageLayout {
-    private static final Map<String, Integer> NUMBERS =
-            Map.of("u8", 1, "u16", 2, "u32", 4, "u64", 8, "i64", 8);
+    private static final Map<String, Integer> NUMBERS = Map.of("u8", 1, "u16", 2, "u32", 4, "u64", 8, "i64", 8);
 
     private final ProtocolPage page;
     private final String heading;
@@ -49,7 +48,9 @@ final class PageLayout {
             }
             at += size;
         }
-        assertEquals(values.keySet().stream().sorted().toList(), names.stream().sorted().toList());
+        assertEquals(
+                values.keySet().stream().sorted().toList(),
+                names.stream().sorted().toList());
         assertEquals(bytes.length, at, heading);
         page.totalBytes(heading).ifPresent(total -> assertEquals(at, total, heading));
     }

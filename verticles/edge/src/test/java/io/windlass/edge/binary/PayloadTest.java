@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Written messages are read again, and anything else is refused without an exception. */
 class PayloadTest {
-    private static final Set<FrameType> SENT_BY_CLIENTS =
-            EnumSet.of(FrameType.HELLO, FrameType.TRANSFERS);
+    private static final Set<FrameType> SENT_BY_CLIENTS = EnumSet.of(FrameType.HELLO, FrameType.TRANSFERS);
 
     @Seeds(200)
     void whatIsWrittenIsReadAgain(long seed) {
@@ -53,8 +52,7 @@ class PayloadTest {
     @Seeds(100)
     void aNodeMayAppendFields(long seed) {
         RandomPayloads random = new RandomPayloads(seed);
-        for (Payload payload :
-                List.of(random.helloReply(), new Credit(5), new GoAway(seed >>> Integer.SIZE))) {
+        for (Payload payload : List.of(random.helloReply(), new Credit(5), new GoAway(seed >>> Integer.SIZE))) {
             byte[] bytes = Frames.payload(payload);
             byte[] longer = Arrays.copyOf(bytes, bytes.length + 9);
             assertEquals(Optional.of(payload), read(payload.type(), longer));
@@ -66,8 +64,7 @@ class PayloadTest {
         for (Payload payload : new RandomPayloads(seed).oneOfEach()) {
             byte[] bytes = Frames.payload(payload);
             for (int length = 0; length < bytes.length; length++) {
-                Optional<? extends Payload> read =
-                        read(payload.type(), Arrays.copyOf(bytes, length));
+                Optional<? extends Payload> read = read(payload.type(), Arrays.copyOf(bytes, length));
                 assertFalse(read.isPresent() && read.get().equals(payload), payload.toString());
             }
         }
@@ -114,9 +111,7 @@ class PayloadTest {
     @Test
     void aTextBeyondItsLengthFieldIsABug() {
         String text = "x".repeat(1 << 16);
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> Frames.payload(new Breach(ProtocolError.BAD_MAGIC, text)));
+        assertThrows(IllegalArgumentException.class, () -> Frames.payload(new Breach(ProtocolError.BAD_MAGIC, text)));
     }
 
     private static Optional<? extends Payload> read(FrameType type, byte[] bytes) {

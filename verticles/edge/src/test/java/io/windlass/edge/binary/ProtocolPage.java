@@ -69,9 +69,7 @@ final class ProtocolPage {
 
     /** The sum of all fields of a table, as the page says it. */
     OptionalInt totalBytes(String heading) {
-        return totals.containsKey(heading)
-                ? OptionalInt.of(totals.get(heading))
-                : OptionalInt.empty();
+        return totals.containsKey(heading) ? OptionalInt.of(totals.get(heading)) : OptionalInt.empty();
     }
 
     private static List<String> cells(String line) {

@@ -238,13 +238,7 @@ class ProtocolPageTest {
         assertNumbers("Operations", TransferOp.values(), TransferOp::number);
         assertEquals(Map.of("REPLAYED", CallReply.REPLAYED), numbers("Flags of a CALL_REPLY"));
         assertEquals(
-                Map.of(
-                        "LINKED",
-                        TransferLayout.LINKED,
-                        "FINAL",
-                        TransferLayout.FINAL,
-                        "TCC",
-                        TransferLayout.TCC),
+                Map.of("LINKED", TransferLayout.LINKED, "FINAL", TransferLayout.FINAL, "TCC", TransferLayout.TCC),
                 numbers("Flags of a command"));
         assertEquals(
                 Map.of(
@@ -254,8 +248,7 @@ class ProtocolPageTest {
                         "TO_KNOWN", TransferResult.TO_KNOWN),
                 numbers("Flags of a result"));
         assertEquals(
-                Map.of("CHANGE", ScoreLayout.CHANGE, "SUB_SCORE", ScoreLayout.SUB_SCORE),
-                numbers("Flags of a score"));
+                Map.of("CHANGE", ScoreLayout.CHANGE, "SUB_SCORE", ScoreLayout.SUB_SCORE), numbers("Flags of a score"));
     }
 
     @Test
@@ -287,38 +280,36 @@ class ProtocolPageTest {
 
     @Test
     void everyTableOfThePageIsLookedAt() {
-        List<String> layouts =
-                Stream.of(
-                                "Header",
-                                "HELLO",
-                                "HELLO_REPLY",
-                                "CALL",
-                                "CALL_REPLY",
-                                "Transfer command",
-                                "Transfer result",
-                                "Score command",
-                                "Score result",
-                                "RESOLVE",
-                                "Name",
-                                "Handle",
-                                "CREDIT",
-                                "GO_AWAY",
-                                "MOVED",
-                                "Partition",
-                                "ERROR")
-                        .toList();
-        List<String> numbers =
-                List.of(
-                        "Frame types",
-                        "Errors",
-                        "Codes",
-                        "Codes of transfers",
-                        "Operations",
-                        "Flags of a CALL_REPLY",
-                        "Codes of scores",
-                        "Flags of a command",
-                        "Flags of a score",
-                        "Flags of a result");
+        List<String> layouts = Stream.of(
+                        "Header",
+                        "HELLO",
+                        "HELLO_REPLY",
+                        "CALL",
+                        "CALL_REPLY",
+                        "Transfer command",
+                        "Transfer result",
+                        "Score command",
+                        "Score result",
+                        "RESOLVE",
+                        "Name",
+                        "Handle",
+                        "CREDIT",
+                        "GO_AWAY",
+                        "MOVED",
+                        "Partition",
+                        "ERROR")
+                .toList();
+        List<String> numbers = List.of(
+                "Frame types",
+                "Errors",
+                "Codes",
+                "Codes of transfers",
+                "Operations",
+                "Flags of a CALL_REPLY",
+                "Codes of scores",
+                "Flags of a command",
+                "Flags of a score",
+                "Flags of a result");
         assertEquals(
                 Stream.concat(layouts.stream(), numbers.stream()).sorted().toList(),
                 PAGE.headings().stream().sorted().toList());
@@ -332,8 +323,7 @@ class ProtocolPageTest {
         new PageLayout(PAGE, heading, bytes).assertFields(values);
     }
 
-    private static <E extends Enum<E>> void assertNumbers(
-            String heading, E[] constants, Function<E, Integer> number) {
+    private static <E extends Enum<E>> void assertNumbers(String heading, E[] constants, Function<E, Integer> number) {
         Map<String, Integer> expected = new HashMap<>();
         Arrays.stream(constants).forEach(c -> expected.put(c.name(), number.apply(c)));
         assertEquals(expected, numbers(heading));

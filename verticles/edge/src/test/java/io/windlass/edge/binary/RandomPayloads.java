@@ -45,8 +45,7 @@ record RandomPayloads(Random random) {
     }
 
     HelloReply helloReply() {
-        return new HelloReply(
-                random.nextLong(), u32(), random.nextInt(), random.nextInt(), random.nextInt());
+        return new HelloReply(random.nextLong(), u32(), random.nextInt(), random.nextInt(), random.nextInt());
     }
 
     Call call() {

@@ -43,10 +43,9 @@ class ClockSkewLogTest {
         c.clockAhead(0);
         turn(100);
         assertEquals(
-                List.of(
-                        "the clock of node b is 2.0 s ahead of those of most nodes: node b leads no"
-                                + " partition until it is right. Let NTP set it (timedatectl"
-                                + " set-ntp true)"),
+                List.of("the clock of node b is 2.0 s ahead of those of most nodes: node b leads no"
+                        + " partition until it is right. Let NTP set it (timedatectl"
+                        + " set-ntp true)"),
                 lines());
         b.clockAhead(0);
         turn(100);
@@ -83,11 +82,6 @@ class ClockSkewLogTest {
         Cluster cluster = new Cluster("a", "b", "c");
         PeerMeters meters = new PeerMeters(new SimpleMeterRegistry(), name);
         return new Peer(
-                name,
-                cluster.settings("a").nodes().get(name),
-                cluster.settings("a"),
-                meters,
-                vertx,
-                new OwnData());
+                name, cluster.settings("a").nodes().get(name), cluster.settings("a"), meters, vertx, new OwnData());
     }
 }

@@ -21,7 +21,10 @@ final class Cluster implements AutoCloseable {
     record Node(Vertx vertx, PeerNetwork network, SimpleMeterRegistry registry) {
         /** The number of pings that another node has answered. */
         long pings(String other) {
-            return registry.get("windlass.peer.roundtrip").tag("node", other).timer().count();
+            return registry.get("windlass.peer.roundtrip")
+                    .tag("node", other)
+                    .timer()
+                    .count();
         }
 
         double meter(String name, String other) {
@@ -49,12 +52,7 @@ final class Cluster implements AutoCloseable {
         Map<String, Address> some = new HashMap<>(all.nodes());
         some.keySet().retainAll(List.of(names));
         return new PeerSettings(
-                all.cluster(),
-                all.node(),
-                some,
-                all.tls(),
-                all.bounds(),
-                Optional.of(some.get(all.node())));
+                all.cluster(), all.node(), some, all.tls(), all.bounds(), Optional.of(some.get(all.node())));
     }
 
     /** The same with other bounds. */

@@ -29,8 +29,7 @@ class FrameReaderTest implements FrameReader.Receiver {
                 "030000000508070605040302012b596b84",
                 HexFormat.of().formatHex(frame(FrameKind.MESSAGE, payload).head()));
         assertEquals(
-                OLD_HELLO + "02003761",
-                HexFormat.of().formatHex(new PeerHello(1, "c", "na", "b", 1, "7a").write()));
+                OLD_HELLO + "02003761", HexFormat.of().formatHex(new PeerHello(1, "c", "na", "b", 1, "7a").write()));
     }
 
     @Test
@@ -86,7 +85,8 @@ class FrameReaderTest implements FrameReader.Receiver {
         for (int i = 0; i < 10; i++) {
             byte[] payload = new byte[random.nextInt(PAYLOAD_BYTES_MAX + 1)];
             random.nextBytes(payload);
-            FrameKind kind = FrameKind.of(random.nextInt(FrameKind.values().length)).orElseThrow();
+            FrameKind kind =
+                    FrameKind.of(random.nextInt(FrameKind.values().length)).orElseThrow();
             bytes.writeBytes(frame(kind, payload).head());
             bytes.writeBytes(payload);
             sent.add(kind + " " + 0x0102030405060708L + " " + HexFormat.of().formatHex(payload));

@@ -57,13 +57,12 @@ class PeerFaultTest {
     @Test
     void whoIsNotMeantIsRefused() throws IOException {
         cluster.start("a");
-        List<PeerHello> wrong =
-                List.of(
-                        new PeerHello(PeerHello.VERSION, "other", "b", "a", 1, ""),
-                        new PeerHello(PeerHello.VERSION, "test", "b", "c", 1, ""),
-                        new PeerHello(PeerHello.VERSION, "test", "d", "a", 1, ""),
-                        new PeerHello(PeerHello.VERSION, "test", "a", "a", 1, ""),
-                        new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", 1, ""));
+        List<PeerHello> wrong = List.of(
+                new PeerHello(PeerHello.VERSION, "other", "b", "a", 1, ""),
+                new PeerHello(PeerHello.VERSION, "test", "b", "c", 1, ""),
+                new PeerHello(PeerHello.VERSION, "test", "d", "a", 1, ""),
+                new PeerHello(PeerHello.VERSION, "test", "a", "a", 1, ""),
+                new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", 1, ""));
         for (PeerHello hello : wrong) {
             try (RawPeer peer = RawPeer.connect(cluster.port("a"))) {
                 assertEquals(FrameKind.REFUSED, peer.hello(hello).next(), hello.toString());
@@ -94,7 +93,11 @@ class PeerFaultTest {
             logger.detachAppender(log);
         }
         List<ILoggingEvent> lines = List.copyOf(log.list);
-        assertEquals(1, lines.stream().filter(line -> line.toString().contains("not you")).count());
+        assertEquals(
+                1,
+                lines.stream()
+                        .filter(line -> line.toString().contains("not you"))
+                        .count());
     }
 
     @Test
@@ -172,19 +175,18 @@ class PeerFaultTest {
     void whatANodeDoesNotTakeIsDroppedAndTheNodeIsLeft() throws IOException {
         try (ServerSocket listening = listenAs("b")) {
             PeerBounds small = new PeerBounds(1 << 20, 4 << 20, 10, Duration.ofSeconds(10));
-            ReplicaLink link =
-                    cluster.start("a", settings -> Cluster.bounded(settings, small)).link(1);
+            ReplicaLink link = cluster.start("a", settings -> Cluster.bounded(settings, small))
+                    .link(1);
             link.open((node, message) -> {});
             try (RawPeer silent = new RawPeer(listening.accept())) {
                 assertEquals(FrameKind.HELLO, silent.next());
                 silent.send(Frame.of(FrameKind.WELCOME, 0));
                 Await.until(() -> link.isReachable("b"));
                 List<byte[]> message = List.of(new byte[1 << 20]);
-                Await.until(
-                        () -> {
-                            link.send("b", message);
-                            return cluster.node("a").meter("dropped", "b") > 0;
-                        });
+                Await.until(() -> {
+                    link.send("b", message);
+                    return cluster.node("a").meter("dropped", "b") > 0;
+                });
                 Await.until(() -> !link.isReachable("b"));
             }
         }

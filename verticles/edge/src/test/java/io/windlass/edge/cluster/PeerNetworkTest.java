@@ -75,7 +75,8 @@ class PeerNetworkTest {
         assertEquals(Map.of("b", 0), cluster.start("a").formats());
         cluster.start("b");
         cluster.awaitConnected("a", "b");
-        assertEquals(Map.of("b", FormatFeature.NEWEST), cluster.node("a").network().formats());
+        assertEquals(
+                Map.of("b", FormatFeature.NEWEST), cluster.node("a").network().formats());
     }
 
     @Test
@@ -120,9 +121,7 @@ class PeerNetworkTest {
     /** A link from a to b, where b records the messages. */
     private ReplicaLink connected() {
         ReplicaLink link = cluster.start("a").link(1);
-        cluster.start("b")
-                .link(1)
-                .open((node, message) -> received.add(node + ":" + text(message)));
+        cluster.start("b").link(1).open((node, message) -> received.add(node + ":" + text(message)));
         link.open((node, message) -> {});
         cluster.awaitConnected("a", "b");
         return link;

@@ -30,10 +30,8 @@ class PeerRosterTest {
         assertEquals(List.of("b", "c"), a.others());
         cluster.kill("c");
         Await.until(() -> a.others().equals(List.of("b")));
-        Await.until(
-                () ->
-                        cluster.node("a").registry().getMeters().stream()
-                                .noneMatch(meter -> "c".equals(meter.getId().getTag("node"))));
+        Await.until(() -> cluster.node("a").registry().getMeters().stream()
+                .noneMatch(meter -> "c".equals(meter.getId().getTag("node"))));
     }
 
     @Test

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 @Tag("slow")
 class PeerTlsTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Cluster cluster = new Cluster("a", "b", "c");
     private TestAuthority authority;
 
@@ -75,25 +77,16 @@ class PeerTlsTest {
         start("a", authority, authority);
         TestCertificate first = start("b", wrong, authority);
         TestCertificate second = authority.sign("second");
-        new TestCertificate(first.directory(), second.store(), second.certificate())
-                .write(Instant.ofEpochSecond(2));
+        new TestCertificate(first.directory(), second.store(), second.certificate()).write(Instant.ofEpochSecond(2));
         cluster.awaitConnected("a", "b");
     }
 
     /** Starts a node with a certificate of one authority that takes those of another one. */
-    private TestCertificate start(String name, TestAuthority signing, TestAuthority taken)
-            throws Exception {
+    private TestCertificate start(String name, TestAuthority signing, TestAuthority taken) throws Exception {
         TestCertificate own = signing.sign(name);
         PeerTls tls = new PeerTls(own.files(), taken.path());
         cluster.start(
-                name,
-                all ->
-                        new PeerSettings(
-                                all.cluster(),
-                                all.node(),
-                                all.nodes(),
-                                Optional.of(tls),
-                                all.bounds()));
+                name, all -> new PeerSettings(all.cluster(), all.node(), all.nodes(), Optional.of(tls), all.bounds()));
         return own;
     }
 }

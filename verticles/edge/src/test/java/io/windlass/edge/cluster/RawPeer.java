@@ -15,20 +15,17 @@ final class RawPeer implements AutoCloseable {
 
     private final Socket socket;
     private final Queue<FrameKind> frames = new ArrayDeque<>();
-    private final FrameReader reader =
-            new FrameReader(
-                    1 << 20,
-                    new FrameReader.Receiver() {
-                        @Override
-                        public void frame(FrameKind kind, long number, byte[] payload) {
-                            frames.add(kind);
-                        }
+    private final FrameReader reader = new FrameReader(1 << 20, new FrameReader.Receiver() {
+        @Override
+        public void frame(FrameKind kind, long number, byte[] payload) {
+            frames.add(kind);
+        }
 
-                        @Override
-                        public void broken(String why) {
-                            throw new AssertionError(why);
-                        }
-                    });
+        @Override
+        public void broken(String why) {
+            throw new AssertionError(why);
+        }
+    });
 
     RawPeer(Socket socket) throws IOException {
         this.socket = socket;

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DiskBudgetTest {
     private static final long MIB = 1 << 20;
 
-    @TempDir private Path root;
+    @TempDir
+    private Path root;
 
     @ParameterizedTest
     @CsvSource({"10, 4", "100, 12", "10000, 500", "1000000, 1024"})

@@ -30,7 +30,8 @@ class FileDiskTest extends DiskContract {
 
     private static final long AT_ONCE = 1L << 50;
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     private FileDisk disk;
 

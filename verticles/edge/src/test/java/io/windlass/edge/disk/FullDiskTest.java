@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskTest {
     private static final long MIB = 1 << 20;
 
-    @TempDir Path mount;
+    @TempDir
+    Path mount;
 
     private boolean mounted;
 
@@ -44,11 +45,10 @@ class FullDiskTest {
 
     private static boolean run(String... command) throws InterruptedException {
         try {
-            Process process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
         } catch (IOException noSuchCommand) {
             return false;

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PageChannelTest {
     private static final int BYTES = 3_000_001;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
@@ -59,8 +60,7 @@ class PageChannelTest {
     }
 
     /** Writes mostly little and sometimes much; returns how much. */
-    private static int write(PageChannel channel, byte[] model, int at, Random random)
-            throws IOException {
+    private static int write(PageChannel channel, byte[] model, int at, Random random) throws IOException {
         int count = Math.min(1 + random.nextInt(1 << (10 + random.nextInt(12))), BYTES - at);
         byte[] content = new byte[count];
         random.nextBytes(content);

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SegmentFileTest {
     private static final long STEP = ZeroFill.STEP_BYTES;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private FaultyChannel channel;
     private SegmentFile file;
@@ -35,17 +36,9 @@ class SegmentFileTest {
         Path full = directory.resolve("1");
         Path filling = FileNames.filling(full, 3 * STEP);
         Files.write(filling, new byte[(int) STEP]);
-        channel =
-                new FaultyChannel(
-                        FileChannel.open(
-                                filling, StandardOpenOption.READ, StandardOpenOption.WRITE));
-        file =
-                new SegmentFile(
-                        PageChannel.cached(channel),
-                        new ZeroFill.Extent(STEP, 3 * STEP),
-                        filling,
-                        full,
-                        () -> {});
+        channel = new FaultyChannel(FileChannel.open(filling, StandardOpenOption.READ, StandardOpenOption.WRITE));
+        file = new SegmentFile(
+                PageChannel.cached(channel), new ZeroFill.Extent(STEP, 3 * STEP), filling, full, () -> {});
     }
 
     @AfterEach

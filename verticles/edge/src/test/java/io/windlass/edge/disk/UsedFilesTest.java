@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UsedFilesTest {
     private static final int LARGE = 3 * UsedFiles.LARGE_BYTES + 77;
 
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @Test
     void aLargeFileThatWasDeletedIsWrittenOver() throws IOException {

@@ -24,10 +24,8 @@ class AccessTest {
     private final KeySecret writer = KeySecret.draw(new Random(1));
     private final KeySecret reader = KeySecret.draw(new Random(2));
     private final AtomicLong clock = new AtomicLong();
-    private final ServerFixture server =
-            new ServerFixture(
-                    HttpSettings.of("127.0.0.1", 0),
-                    new Callers(keys(), () -> new TokenBucket(10, 20, clock::get)));
+    private final ServerFixture server = new ServerFixture(
+            HttpSettings.of("127.0.0.1", 0), new Callers(keys(), () -> new TokenBucket(10, 20, clock::get)));
 
     @AfterEach
     void stop() {
@@ -61,10 +59,7 @@ class AccessTest {
     void theConnectionGoesOnAfterARefusedBody() throws Exception {
         try (RawClient client = server.connect()) {
             client.send(
-                    "PUT "
-                            + PATH
-                            + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
-                            + "5\r\nhello\r\n");
+                    "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n" + "5\r\nhello\r\n");
             assertEquals(401, client.read().status());
             client.send("0\r\n\r\n");
             assertEquals(404, get(client, writer).status());
@@ -74,8 +69,7 @@ class AccessTest {
     @Test
     void whatANodeSaysOfItselfNeedsNoKey() throws Exception {
         try (RawClient client = server.connect()) {
-            for (String path :
-                    List.of("/", "/health/live", "/health/ready", "/v1/info", "/metrics")) {
+            for (String path : List.of("/", "/health/live", "/health/ready", "/v1/info", "/metrics")) {
                 assertEquals(200, client.get(path).read().status(), path);
             }
         }
@@ -181,13 +175,12 @@ class AccessTest {
     }
 
     private static RawClient.Response put(RawClient client, String headers) throws IOException {
-        return client.send(
-                        "PUT "
-                                + PATH
-                                + " HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n"
-                                + "Content-Type: application/json\r\n"
-                                + headers
-                                + "\r\n{}")
+        return client.send("PUT "
+                        + PATH
+                        + " HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n"
+                        + "Content-Type: application/json\r\n"
+                        + headers
+                        + "\r\n{}")
                 .read();
     }
 

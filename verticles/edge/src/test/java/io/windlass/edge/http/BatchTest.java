@@ -18,11 +18,10 @@ import org.junit.jupiter.api.Test;
 /** Batches over a real socket, as one object and as a stream of lines. */
 class BatchTest {
     private static final String PATH = "/v1/counters/visits/add/batch";
-    private static final String LINES =
-            "POST "
-                    + PATH
-                    + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/x-ndjson\r\n"
-                    + "Transfer-Encoding: chunked\r\n\r\n";
+    private static final String LINES = "POST "
+            + PATH
+            + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/x-ndjson\r\n"
+            + "Transfer-Encoding: chunked\r\n\r\n";
 
     private ServerFixture server;
     private RawClient client;
@@ -204,8 +203,7 @@ class BatchTest {
     private void assertResult(String result) throws IOException {
         RawClient.Response response = client.read();
         assertEquals(200, response.status());
-        assertEquals(
-                "{\"results\":[{\"transaction_id\":\"t-1\"," + result + "}]}", response.body());
+        assertEquals("{\"results\":[{\"transaction_id\":\"t-1\"," + result + "}]}", response.body());
     }
 
     private void chunk(String text) throws IOException {

@@ -27,8 +27,7 @@ class ConnectionLimitsTest {
     private static final Duration SHORT = Duration.ofMillis(200);
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    private static final String UPGRADE =
-            """
+    private static final String UPGRADE = """
             GET /v1/console/live HTTP/1.1
             Host: x
             Upgrade: websocket
@@ -44,12 +43,11 @@ class ConnectionLimitsTest {
 
     @AfterEach
     void stop() {
-        server.ifPresent(
-                started -> {
-                    Await.until(() -> started.connections() == 0);
-                    started.close();
-                    assertEquals(List.of(), started.complaints());
-                });
+        server.ifPresent(started -> {
+            Await.until(() -> started.connections() == 0);
+            started.close();
+            assertEquals(List.of(), started.complaints());
+        });
     }
 
     @Test
@@ -179,8 +177,7 @@ class ConnectionLimitsTest {
 
     /** The check is that none of its connections is counted for ever. */
     @Test
-    void theSocketOfTheConsoleOutlivesTheRestOfAConnectionAndIsCountedUntilItCloses()
-            throws Exception {
+    void theSocketOfTheConsoleOutlivesTheRestOfAConnectionAndIsCountedUntilItCloses() throws Exception {
         start(new HttpTimes(SHORT, LONG, LONG));
         try (RawClient console = connect();
                 RawClient silent = connect()) {
@@ -230,7 +227,8 @@ class ConnectionLimitsTest {
             assertTrue(refused.body().contains("\"code\":\"overloaded\""), refused.body());
             assertTrue(refused.body().contains("\"outcome\":\"not-executed\""), refused.body());
             assertEquals("1", refused.header("retry-after"));
-            assertEquals(404, second.send(piece("}") + "0\r\n\r\n").get(PATH).read().status());
+            assertEquals(
+                    404, second.send(piece("}") + "0\r\n\r\n").get(PATH).read().status());
             assertEquals(201, first.send(piece("}") + "0\r\n\r\n").read().status());
         }
         Await.until(() -> server.orElseThrow().bodyBytes() == 0);
@@ -284,20 +282,10 @@ class ConnectionLimitsTest {
     private void start(HttpTimes times) {
         int kilobytes = times.body().equals(SHORT) ? 64 : 1;
         // Half of the room for bodies is the reserve of the wallet.
-        HttpSizes sizes =
-                new HttpSizes(
-                        1_024 * kilobytes, 3_000 * kilobytes, 2_048, 512, connections, perAddress);
-        HttpSettings settings =
-                new HttpSettings(
-                        new Address("127.0.0.1", 0),
-                        Optional.empty(),
-                        sizes,
-                        times,
-                        StreamLimits.USUAL,
-                        List.of());
-        server =
-                Optional.of(
-                        new ServerFixture(settings, new Callers(List.of(), () -> Quota.UNLIMITED)));
+        HttpSizes sizes = new HttpSizes(1_024 * kilobytes, 3_000 * kilobytes, 2_048, 512, connections, perAddress);
+        HttpSettings settings = new HttpSettings(
+                new Address("127.0.0.1", 0), Optional.empty(), sizes, times, StreamLimits.USUAL, List.of());
+        server = Optional.of(new ServerFixture(settings, new Callers(List.of(), () -> Quota.UNLIMITED)));
     }
 
     private RawClient connect() throws IOException {
@@ -334,11 +322,7 @@ class ConnectionLimitsTest {
     }
 
     private static String head(String headers) {
-        return "PUT "
-                + PATH
-                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                + headers
-                + "\r\n\r\n";
+        return "PUT " + PATH + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n" + headers + "\r\n\r\n";
     }
 
     private static String body(int bytes) {
@@ -348,17 +332,12 @@ class ConnectionLimitsTest {
     private static String line(int bytes) {
         String start = "GET /health/live?";
         String end = " HTTP/1.1";
-        return start
-                + "x".repeat(bytes - start.length() - end.length())
-                + end
-                + "\r\nHost: x\r\n\r\n";
+        return start + "x".repeat(bytes - start.length() - end.length()) + end + "\r\nHost: x\r\n\r\n";
     }
 
     /** Netty counts the characters of all lines, without their ends. */
     private static String header(int bytes) {
         String fixed = "Host: xLong: ";
-        return "GET /health/live HTTP/1.1\r\nHost: x\r\nLong: "
-                + "x".repeat(bytes - fixed.length())
-                + "\r\n\r\n";
+        return "GET /health/live HTTP/1.1\r\nHost: x\r\nLong: " + "x".repeat(bytes - fixed.length()) + "\r\n\r\n";
     }
 }

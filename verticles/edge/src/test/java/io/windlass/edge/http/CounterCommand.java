@@ -35,13 +35,10 @@ record CounterCommand(String id, long amount, boolean opens) implements Command<
         }
         long value = state.find(id).orElseThrow().value();
         return value + amount < 0
-                ? Outcome.answered(
-                        Answer.rejected(
-                                CounterRejection.BELOW_ZERO,
-                                out -> {
-                                    out.text("instance", "/v1/counters/" + id);
-                                    out.number("available", value);
-                                }))
+                ? Outcome.answered(Answer.rejected(CounterRejection.BELOW_ZERO, out -> {
+                    out.text("instance", "/v1/counters/" + id);
+                    out.number("available", value);
+                }))
                 : Outcome.logged(new CounterEvent(id, value + amount, false));
     }
 }

@@ -35,11 +35,10 @@ record CounterEvent(String id, long value, boolean isNew) implements Event<Count
 
     @Override
     public Answer answer(Counters state, Moment moment) {
-        Document document =
-                out -> {
-                    out.text("id", id);
-                    out.number("value", value);
-                };
+        Document document = out -> {
+            out.text("id", id);
+            out.number("value", value);
+        };
         if (value == UNDECIDED) {
             return new Answer.Accepted(Answer.Success.PENDING, document);
         }

@@ -28,26 +28,18 @@ import java.util.Optional;
 
 /** A small feature that the edge's tests serve: named counters that never fall below zero. */
 public final class CounterFeature implements Feature<CounterFeature.Counters> {
-    static final Field<String> ID =
-            Field.path("id", FieldTypes.text("[^!]{1,64}", 64, "invalid-id"), "visits");
-    static final Field<String> TRANSACTION =
-            Field.body("transaction_id", FieldTypes.text("\\S+", 36, "invalid-id"), "t-1")
-                    .orElse("missing-transaction-id");
+    static final Field<String> ID = Field.path("id", FieldTypes.text("[^!]{1,64}", 64, "invalid-id"), "visits");
+    static final Field<String> TRANSACTION = Field.body(
+                    "transaction_id", FieldTypes.text("\\S+", 36, "invalid-id"), "t-1")
+            .orElse("missing-transaction-id");
     static final Field<Long> AMOUNT = Field.body("amount", FieldTypes.whole(-100, 100), "1");
     static final Field<Long> START = Field.optional("start", FieldTypes.whole(0, 100), "0");
-    static final Result COUNTER =
-            Result.of(
-                    Result.Member.of(ID),
-                    Result.Member.of("value", Shapes.whole(0, 5)),
-                    Result.Member.of("unit", Shapes.text("people")).sometimes());
-    static final Field<String> UNIT =
-            new Field<>(
-                    "unit",
-                    Field.Place.QUERY,
-                    Field.Presence.OPTIONAL,
-                    FieldTypes.words(8),
-                    "people",
-                    FieldType.INVALID_FIELD);
+    static final Result COUNTER = Result.of(
+            Result.Member.of(ID),
+            Result.Member.of("value", Shapes.whole(0, 5)),
+            Result.Member.of("unit", Shapes.text("people")).sometimes());
+    static final Field<String> UNIT = new Field<>(
+            "unit", Field.Place.QUERY, Field.Presence.OPTIONAL, FieldTypes.words(8), "people", FieldType.INVALID_FIELD);
 
     /** The counters of the one partition. */
     record Counters(Rows<Counter> rows) {
@@ -130,8 +122,7 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
                         "/v1/counters/{id}/add/batch",
                         List.of(),
                         new Verb.Batch<>("counts", add(), count())),
-                endpoint(
-                        203, Endpoint.Method.POST, "/v1/counters/{id}:reset", List.of(ID), reset()),
+                endpoint(203, Endpoint.Method.POST, "/v1/counters/{id}:reset", List.of(ID), reset()),
                 // A bug: the verb reads a field that the endpoint does not declare.
                 endpoint(204, Endpoint.Method.POST, "/v1/counters/broken", List.of(), reset()));
     }
@@ -167,13 +158,8 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
     }
 
     private static Endpoint<Counters> endpoint(
-            int number,
-            Endpoint.Method method,
-            String path,
-            List<Field<?>> fields,
-            Verb<Counters> verb) {
-        return new Endpoint<>(
-                number, method, path, Endpoint.Scope.WRITE, path, fields, Optional.empty(), verb);
+            int number, Endpoint.Method method, String path, List<Field<?>> fields, Verb<Counters> verb) {
+        return new Endpoint<>(number, method, path, Endpoint.Scope.WRITE, path, fields, Optional.empty(), verb);
     }
 
     private static Verb<Counters> open() {
@@ -200,8 +186,7 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
     }
 
     private static Verb.Submit<Counters> count() {
-        return new Verb.Submit<>(
-                COUNTER, request -> intent(request.get(ID), request.get(AMOUNT), false));
+        return new Verb.Submit<>(COUNTER, request -> intent(request.get(ID), request.get(AMOUNT), false));
     }
 
     private static Read<Verb.Intent<Counters>> intent(String id, long amount, boolean opens) {
@@ -209,29 +194,21 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
     }
 
     private static Verb<Counters> ask() {
-        return new Verb.Ask<>(
-                COUNTER,
-                request -> {
-                    String id = request.get(ID);
-                    Optional<String> unit = request.find(UNIT);
-                    return Read.good(
-                            new Verb.Inquiry<>(
-                                    Route.of(0, id),
-                                    (committed, now) ->
-                                            new Finding.Found<>(found(committed, id, unit))));
-                });
+        return new Verb.Ask<>(COUNTER, request -> {
+            String id = request.get(ID);
+            Optional<String> unit = request.find(UNIT);
+            return Read.good(new Verb.Inquiry<>(
+                    Route.of(0, id), (committed, now) -> new Finding.Found<>(found(committed, id, unit))));
+        });
     }
 
     private static Answer found(Counters counters, String id, Optional<String> unit) {
         return counters.find(id)
-                .map(
-                        counter ->
-                                Answer.done(
-                                        out -> {
-                                            out.text("id", id);
-                                            out.number("value", counter.value());
-                                            unit.ifPresent(text -> out.text("unit", text));
-                                        }))
+                .map(counter -> Answer.done(out -> {
+                    out.text("id", id);
+                    out.number("value", counter.value());
+                    unit.ifPresent(text -> out.text("unit", text));
+                }))
                 .orElse(Answer.rejected(CounterRejection.COUNTER_NOT_FOUND));
     }
 

@@ -81,8 +81,7 @@ final class CounterService implements Service {
     }
 
     @Override
-    public synchronized <S> void call(
-            Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
+    public synchronized <S> void call(Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
         Reply reply = trouble.map(Reply::of).orElseGet(() -> serve(feature, verb, request));
         if (gates.isEmpty()) {
             onReply.accept(reply);
@@ -92,11 +91,7 @@ final class CounterService implements Service {
             return;
         }
         Context context = Vertx.currentContext();
-        held =
-                gates.remove(0)
-                        .whenComplete(
-                                (open, none) ->
-                                        context.runOnContext(turn -> onReply.accept(reply)));
+        held = gates.remove(0).whenComplete((open, none) -> context.runOnContext(turn -> onReply.accept(reply)));
     }
 
     /** Holds back the replies to the next batch until the future is completed. */
@@ -112,10 +107,7 @@ final class CounterService implements Service {
 
     @Override
     public synchronized <S> void callAll(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies) {
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         itemsSeen += requests.size();
         List<Reply> replies = new ArrayList<>();
         for (Read<Request> read : requests) {
@@ -130,12 +122,7 @@ final class CounterService implements Service {
             return;
         }
         Context context = Vertx.currentContext();
-        held =
-                batchGate
-                        .get()
-                        .whenComplete(
-                                (open, none) ->
-                                        context.runOnContext(turn -> onReplies.accept(replies)));
+        held = batchGate.get().whenComplete((open, none) -> context.runOnContext(turn -> onReplies.accept(replies)));
         batchGate = Optional.empty();
     }
 
@@ -171,8 +158,7 @@ final class CounterService implements Service {
     }
 
     private <S> Reply answer(Feature<S> feature, Verb.Inquiry<S> inquiry) {
-        Finding<S> finding =
-                inquiry.question().ask(feature.state(tables.committed()), moment(sequence));
+        Finding<S> finding = inquiry.question().ask(feature.state(tables.committed()), moment(sequence));
         return Reply.at(((Finding.Found<S>) finding).answer(), moment(sequence));
     }
 

@@ -38,8 +38,7 @@ class DescriptionTest {
 
     @Test
     void anAnswerIsDescribedByItsMembersAndAnExample() throws IOException {
-        String body =
-                """
+        String body = """
                 {"schema": {
                    "type": "object",
                    "properties": {
@@ -65,8 +64,7 @@ class DescriptionTest {
         assertEquals(JSON.readTree("[\"status\", \"http_status\"]"), item.path("required"));
         assertEquals("string", item.at("/properties/transaction_id/type").asText());
         assertEquals("array", item.at("/properties/errors/type").asText());
-        String line =
-                """
+        String line = """
                 {"transaction_id": "t-1", "status": "SUCCEEDED", "http_status": 200,
                  "position": "1:18"}""";
         assertEquals(JSON.readTree("{\"results\": [" + line + "]}"), body.path("example"));

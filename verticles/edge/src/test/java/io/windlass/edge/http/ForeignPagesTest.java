@@ -13,14 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node without keys, and a browser that shows pages of other sites. */
 class ForeignPagesTest {
     private static final String RESET = "POST /v1/counters/visits:reset";
-    private static final String UPGRADE =
-            String.join(
-                    "\r\n",
-                    "Upgrade: websocket",
-                    "Connection: Upgrade",
-                    "Sec-WebSocket-Version: 13",
-                    "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
-                    "");
+    private static final String UPGRADE = String.join(
+            "\r\n",
+            "Upgrade: websocket",
+            "Connection: Upgrade",
+            "Sec-WebSocket-Version: 13",
+            "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==",
+            "");
 
     private final ServerFixture server = new ServerFixture();
 
@@ -69,7 +68,8 @@ class ForeignPagesTest {
 
     private RawClient.Response send(String target, String headers) throws IOException {
         try (RawClient client = server.connect()) {
-            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n").read();
+            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n")
+                    .read();
         }
     }
 }

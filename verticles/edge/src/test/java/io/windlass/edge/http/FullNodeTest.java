@@ -24,7 +24,8 @@ class FullNodeTest {
     void start() throws Exception {
         server = new ServerFixture();
         client = server.connect();
-        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n\r\n").read();
+        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n\r\n")
+                .read();
         server.service.full(true);
     }
 
@@ -38,14 +39,13 @@ class FullNodeTest {
     @ValueSource(strings = {"application/json", "application/x-ndjson"})
     void aWriteIsRefusedBeforeItsBodyComes(String type) throws Exception {
         String path = type.equals("application/json") ? ADD : ADD + "/batch";
-        client.send(
-                "POST "
-                        + path
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: "
-                        + type
-                        + "\r\nContent-Length: "
-                        + add(1).length()
-                        + "\r\n\r\n");
+        client.send("POST "
+                + path
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: "
+                + type
+                + "\r\nContent-Length: "
+                + add(1).length()
+                + "\r\n\r\n");
         Response refused = client.read();
         assertProblem(503, "overloaded", refused);
         assertEquals("1", refused.header("retry-after"));

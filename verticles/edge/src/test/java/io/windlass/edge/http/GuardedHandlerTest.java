@@ -22,14 +22,13 @@ class GuardedHandlerTest {
 
     private final KeySecret operator = KeySecret.draw(new Random(1));
     private final KeySecret reader = KeySecret.draw(new Random(2));
-    private final ServerFixture server =
-            new ServerFixture(
-                    HttpSettings.of("127.0.0.1", 0),
-                    new Callers(
-                            List.of(
-                                    operator.key("0", "operate").orElseThrow(),
-                                    reader.key("0", "read").orElseThrow()),
-                            () -> Quota.UNLIMITED));
+    private final ServerFixture server = new ServerFixture(
+            HttpSettings.of("127.0.0.1", 0),
+            new Callers(
+                    List.of(
+                            operator.key("0", "operate").orElseThrow(),
+                            reader.key("0", "read").orElseThrow()),
+                    () -> Quota.UNLIMITED));
 
     @AfterEach
     void stop() {
@@ -52,7 +51,9 @@ class GuardedHandlerTest {
         assertEquals(200, send("GET /v1/cluster", key(reader)).status());
         assertEquals(403, send(rebalance, key(reader)).status());
         assertEquals("{\"dry\":false}", send(rebalance, key(operator)).body());
-        assertEquals("{\"dry\":true}", send(rebalance + "?dry_run=true", key(operator)).body());
+        assertEquals(
+                "{\"dry\":true}",
+                send(rebalance + "?dry_run=true", key(operator)).body());
         assertEquals(400, send(rebalance + "?dry-run=true", key(operator)).status());
         assertEquals(400, send(rebalance + "?dry_run=1", key(operator)).status());
     }
@@ -75,8 +76,10 @@ class GuardedHandlerTest {
 
     @Test
     void aPageOfAnotherSiteHasNoSay() throws Exception {
-        assertEquals(403, send(HAND_OVER, key(operator) + "Origin: http://y\r\n").status());
-        assertEquals(200, send(HAND_OVER, key(operator) + "Origin: http://x\r\n").status());
+        assertEquals(
+                403, send(HAND_OVER, key(operator) + "Origin: http://y\r\n").status());
+        assertEquals(
+                200, send(HAND_OVER, key(operator) + "Origin: http://x\r\n").status());
     }
 
     @Test
@@ -90,7 +93,8 @@ class GuardedHandlerTest {
 
     private RawClient.Response send(String target, String headers) throws IOException {
         try (RawClient client = server.connect()) {
-            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n").read();
+            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n")
+                    .read();
         }
     }
 

@@ -56,7 +56,8 @@ class HttpConnectionTest {
         Await.until(server.service::holdsACall);
         gate.complete(null);
         for (int i = 1; i <= 20; i++) {
-            assertEquals("{\"id\":\"visits\",\"value\":" + i + "}", client.read().body());
+            assertEquals(
+                    "{\"id\":\"visits\",\"value\":" + i + "}", client.read().body());
         }
         assertProblem(404, "not-found", client.read());
     }
@@ -76,13 +77,12 @@ class HttpConnectionTest {
     @Test
     void aBodyThatComesInPiecesIsPutTogether() throws Exception {
         String body = add(1);
-        client.send(
-                "POST "
-                        + ADD
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Content-Length: "
-                        + body.length()
-                        + "\r\n\r\n");
+        client.send("POST "
+                + ADD
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Content-Length: "
+                + body.length()
+                + "\r\n\r\n");
         for (int i = 0; i < body.length(); i++) {
             client.send(body.substring(i, i + 1));
             try (RawClient other = server.connect()) {
@@ -95,23 +95,21 @@ class HttpConnectionTest {
 
     @Test
     void aChunkedBodyIsRead() throws Exception {
-        client.send(
-                "POST "
-                        + ADD
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n"
-                        + "10\r\n{\"amount\":1,\"tra\r\n"
-                        + "13\r\nnsaction_id\":\"t-1\"}\r\n0\r\n\r\n");
+        client.send("POST "
+                + ADD
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Transfer-Encoding: chunked\r\n\r\n"
+                + "10\r\n{\"amount\":1,\"tra\r\n"
+                + "13\r\nnsaction_id\":\"t-1\"}\r\n0\r\n\r\n");
         assertEquals(200, client.read().status());
     }
 
     @Test
     void anAnnouncedBodyThatIsTooLargeIsRefusedUnread() throws Exception {
-        client.send(
-                "POST "
-                        + ADD
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Content-Length: 65537\r\n\r\n");
+        client.send("POST "
+                + ADD
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Content-Length: 65537\r\n\r\n");
         Response response = client.read();
         assertProblem(413, "body-too-large", response);
         assertEquals("close", response.header("connection"));
@@ -121,13 +119,12 @@ class HttpConnectionTest {
 
     @Test
     void aBodyThatGrowsTooLargeIsRefused() throws Exception {
-        client.send(
-                "POST "
-                        + ADD
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Transfer-Encoding: chunked\r\n\r\n10000\r\n"
-                        + "x".repeat(65_536)
-                        + "\r\n1\r\nx\r\n");
+        client.send("POST "
+                + ADD
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Transfer-Encoding: chunked\r\n\r\n10000\r\n"
+                + "x".repeat(65_536)
+                + "\r\n1\r\nx\r\n");
         assertProblem(413, "body-too-large", client.read());
         assertEquals(200, server.connect().get("/health/live").read().status());
         assertEquals(List.of(), server.complaints());
@@ -141,11 +138,10 @@ class HttpConnectionTest {
 
     @Test
     void aClientThatAsksFirstIsToldToGoOnOrNot() throws Exception {
-        String head =
-                "POST "
-                        + ADD
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Expect: 100-continue\r\nContent-Length: ";
+        String head = "POST "
+                + ADD
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Expect: 100-continue\r\nContent-Length: ";
         client.send(head + add(1).length() + "\r\n\r\n");
         assertEquals(100, client.read().status());
         assertEquals(200, client.send(add(1)).read().status());
@@ -193,15 +189,10 @@ class HttpConnectionTest {
 
     @Test
     void theJdkClientUnderstandsUs() throws Exception {
-        HttpRequest request =
-                HttpRequest.newBuilder(
-                                URI.create(
-                                        "http://127.0.0.1:"
-                                                + server.port()
-                                                + "/v1/counters/visits"))
-                        .build();
-        HttpResponse<String> response =
-                HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + server.port() + "/v1/counters/visits"))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         assertEquals(200, response.statusCode());
         assertEquals(HttpClient.Version.HTTP_1_1, response.version());
     }

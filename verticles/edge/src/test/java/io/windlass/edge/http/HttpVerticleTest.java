@@ -55,8 +55,7 @@ public class HttpVerticleTest {
     void aBodyMayBeLeftOut() throws Exception {
         client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n\r\n");
         assertEquals(201, client.read().status());
-        client.send(
-                "POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
+        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
         assertEquals(200, client.read().status());
     }
 
@@ -65,7 +64,8 @@ public class HttpVerticleTest {
         assertEquals(
                 "{\"id\":\"family:a/b \u00e9\",\"value\":0}",
                 put("family:a%2Fb%20%C3%A9", "{}").body());
-        assertEquals(200, client.get("/v1/counters/family%3Aa%2fb%20%c3%a9").read().status());
+        assertEquals(
+                200, client.get("/v1/counters/family%3Aa%2fb%20%c3%a9").read().status());
         assertProblem(400, "malformed-url", client.get("/v1/counters/%zz").read());
         assertProblem(400, "malformed-url", client.get("/v1/counters/a?unit=%").read());
     }
@@ -101,7 +101,8 @@ public class HttpVerticleTest {
         put("visits", "{}");
         String head = "POST " + ADD + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n";
         String body = "Content-Length: " + add(1).length() + "\r\n\r\n" + add(1);
-        assertEquals(200, client.send(head + "Idempotency-Key: t\r\n" + body).read().status());
+        assertEquals(
+                200, client.send(head + "Idempotency-Key: t\r\n" + body).read().status());
         assertProblem(
                 400,
                 "idempotency-header-conflict",
@@ -112,26 +113,30 @@ public class HttpVerticleTest {
     void otherPathsAndMethodsAreToldApart() throws Exception {
         assertProblem(404, "not-found", client.get("/v2/counters").read());
         assertProblem(404, "not-found", client.get("/v1/counters/").read());
-        Response response = client.send("DELETE /v1/counters/a HTTP/1.1\r\nHost: x\r\n\r\n").read();
+        Response response =
+                client.send("DELETE /v1/counters/a HTTP/1.1\r\nHost: x\r\n\r\n").read();
         assertProblem(405, "method-not-allowed", response);
         assertEquals("GET, HEAD, PUT", response.header("allow"));
         assertProblem(
-                404, "not-found", client.send("OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n").read());
+                404,
+                "not-found",
+                client.send("OPTIONS * HTTP/1.1\r\nHost: x\r\n\r\n").read());
         assertEquals(200, client.get("/health/live").read().status());
     }
 
     @Test
     void onlyJsonIsRead() throws Exception {
-        for (String header :
-                new String[] {
-                    "X: y",
-                    "Content-Type: text/plain",
-                    "Content-Type: application/json; charset=utf-16",
-                    "Content-Type: application/json\r\nContent-Encoding: gzip"
-                }) {
+        for (String header : new String[] {
+            "X: y",
+            "Content-Type: text/plain",
+            "Content-Type: application/json; charset=utf-16",
+            "Content-Type: application/json\r\nContent-Encoding: gzip"
+        }) {
             assertProblem(415, "unsupported-media-type", put("a", header, "{}"));
         }
-        assertEquals(201, put("a", "Content-Type: application/json; charset=UTF-8", "{}").status());
+        assertEquals(
+                201,
+                put("a", "Content-Type: application/json; charset=UTF-8", "{}").status());
     }
 
     @ParameterizedTest
@@ -154,7 +159,8 @@ public class HttpVerticleTest {
         put("a", "{}");
         client.get("/metrics").read();
         Response got = client.get(path).read();
-        Response head = client.send("HEAD " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
+        Response head =
+                client.send("HEAD " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").readHead();
         assertEquals(got.status(), head.status());
         assertEquals(got.headers().keySet(), head.headers().keySet());
         assertEquals(got.header("content-type"), head.header("content-type"));
@@ -164,13 +170,11 @@ public class HttpVerticleTest {
 
     @Test
     void aNodeThatCannotServeSaysWhenToComeBack() throws Exception {
-        server.service.refuseWith(
-                Optional.of(new Unavailable(Unavailable.Reason.OVERLOADED, "full")));
+        server.service.refuseWith(Optional.of(new Unavailable(Unavailable.Reason.OVERLOADED, "full")));
         Response response = put("visits", "{}");
         assertProblem(503, "overloaded", response);
         assertEquals("1", response.header("retry-after"));
-        server.service.refuseWith(
-                Optional.of(new Unavailable(Unavailable.Reason.STORAGE_FULL, "full")));
+        server.service.refuseWith(Optional.of(new Unavailable(Unavailable.Reason.STORAGE_FULL, "full")));
         response = put("visits", "{}");
         assertProblem(507, "storage-full", response);
         assertEquals("", response.header("retry-after"));
@@ -188,13 +192,12 @@ public class HttpVerticleTest {
 
     @Test
     void theRoomOfABodyIsGivenBackAfterAnException() throws Exception {
-        String head =
-                String.join(
-                        "\r\n",
-                        "POST /v1/counters/broken HTTP/1.1",
-                        "Host: x",
-                        "Transfer-Encoding: chunked",
-                        "Content-Type: application/json");
+        String head = String.join(
+                "\r\n",
+                "POST /v1/counters/broken HTTP/1.1",
+                "Host: x",
+                "Transfer-Encoding: chunked",
+                "Content-Type: application/json");
         client.send(head + "\r\n\r\n1\r\n{\r\n1\r\n \r\n");
         Await.until(() -> server.bodyBytes() > 0);
         assertEquals(500, client.send("1\r\n}\r\n0\r\n\r\n").read().status());
@@ -220,8 +223,7 @@ public class HttpVerticleTest {
         assertEquals("a page", page.body());
         assertTrue(page.header("content-security-policy").startsWith("default-src 'self';"));
         assertEquals(400, client.get("/v1/console/live").read().status());
-        server.status.trouble =
-                Optional.of(new Unavailable(Unavailable.Reason.STARTING, "recovering"));
+        server.status.trouble = Optional.of(new Unavailable(Unavailable.Reason.STARTING, "recovering"));
         Response response = client.get("/health/ready").read();
         assertProblem(503, "starting", response);
         assertEquals("1", response.header("retry-after"));
@@ -252,9 +254,7 @@ public class HttpVerticleTest {
         assertMetric(response, "{endpoint=\"other\",status=\"404\"} 1.0");
         assertTrue(
                 response.body()
-                        .contains(
-                                "windlass_http_latency_seconds_count"
-                                        + "{endpoint=\"PUT /v1/counters/{id}\"} 3"),
+                        .contains("windlass_http_latency_seconds_count" + "{endpoint=\"PUT /v1/counters/{id}\"} 3"),
                 response.body());
     }
 
@@ -279,7 +279,6 @@ public class HttpVerticleTest {
     }
 
     private static void assertMetric(Response response, String series) {
-        assertTrue(
-                response.body().contains("windlass_http_requests_total" + series), response.body());
+        assertTrue(response.body().contains("windlass_http_requests_total" + series), response.body());
     }
 }

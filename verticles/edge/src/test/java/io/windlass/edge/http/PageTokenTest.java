@@ -29,10 +29,8 @@ class PageTokenTest {
     private static final String OTHER_SITE = "Origin: http://shop.example\r\n";
 
     private final KeySecret reader = KeySecret.draw(new Random(2));
-    private final Callers callers =
-            new Callers(List.of(reader.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
-    private final ServerFixture server =
-            new ServerFixture(HttpSettings.of("127.0.0.1", 0), callers);
+    private final Callers callers = new Callers(List.of(reader.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
+    private final ServerFixture server = new ServerFixture(HttpSettings.of("127.0.0.1", 0), callers);
 
     @AfterEach
     void stop() {
@@ -58,7 +56,8 @@ class PageTokenTest {
         assertEquals(401, digest(over, "").status());
         String valid = token(DIGEST, 4_000_000_000L);
         assertEquals(200, digest(valid, "").status());
-        assertEquals(401, digest(valid.substring(0, valid.length() - 2) + "AA", "").status());
+        assertEquals(
+                401, digest(valid.substring(0, valid.length() - 2) + "AA", "").status());
     }
 
     @Test
@@ -81,22 +80,19 @@ class PageTokenTest {
 
     private String subscribe(String tokenPath) throws Exception {
         CompletableFuture<String> answer = new CompletableFuture<>();
-        WebSocket.Listener listener =
-                new WebSocket.Listener() {
-                    @Override
-                    public CompletionStage<?> onText(
-                            WebSocket socket, CharSequence text, boolean last) {
-                        answer.complete(text.toString());
-                        return answer;
-                    }
-                };
+        WebSocket.Listener listener = new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+                answer.complete(text.toString());
+                return answer;
+            }
+        };
         String target = "/v1/stream?access_token=" + token(tokenPath, 4_000_000_000L);
         URI address = URI.create("ws://127.0.0.1:" + server.port() + target);
-        WebSocket socket =
-                HttpClient.newHttpClient()
-                        .newWebSocketBuilder()
-                        .buildAsync(address, listener)
-                        .join();
+        WebSocket socket = HttpClient.newHttpClient()
+                .newWebSocketBuilder()
+                .buildAsync(address, listener)
+                .join();
         try {
             socket.sendText("{\"op\":\"subscribe\",\"id\":\"s\",\"types\":\"Transferred\"}", true)
                     .join();
@@ -108,13 +104,8 @@ class PageTokenTest {
 
     private String token(String path, long expiresAt) {
         CompletableFuture<String> text = new CompletableFuture<>();
-        PageToken token =
-                new PageToken(
-                        reader.id(),
-                        expiresAt,
-                        Set.of(Endpoint.Scope.READ),
-                        new AllowedPaths(List.of(path)),
-                        Optional.empty());
+        PageToken token = new PageToken(
+                reader.id(), expiresAt, Set.of(Endpoint.Scope.READ), new AllowedPaths(List.of(path)), Optional.empty());
         callers.sign(token, text::complete, refusal -> text.cancel(false));
         return text.join();
     }
@@ -129,7 +120,8 @@ class PageTokenTest {
 
     private RawClient.Response send(String target, String headers) throws IOException {
         try (RawClient client = server.connect()) {
-            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n").read();
+            return client.send(target + " HTTP/1.1\r\nHost: x\r\n" + headers + "\r\n")
+                    .read();
         }
     }
 }

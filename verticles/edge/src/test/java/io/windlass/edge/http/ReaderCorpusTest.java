@@ -9,13 +9,11 @@ class ReaderCorpusTest {
 
     @Test
     void everyKeptBodyIsReadOrNamedMalformed() {
-        Corpus.of(ReaderFuzz.class, "aBodyIsReadOrNamedMalformed")
-                .forEach(fuzz::aBodyIsReadOrNamedMalformed);
+        Corpus.of(ReaderFuzz.class, "aBodyIsReadOrNamedMalformed").forEach(fuzz::aBodyIsReadOrNamedMalformed);
     }
 
     @Test
     void everyKeptPathLeadsSomewhereOrNowhere() {
-        Corpus.of(ReaderFuzz.class, "aPathLeadsSomewhereOrNowhere")
-                .forEach(fuzz::aPathLeadsSomewhereOrNowhere);
+        Corpus.of(ReaderFuzz.class, "aPathLeadsSomewhereOrNowhere").forEach(fuzz::aPathLeadsSomewhereOrNowhere);
     }
 }

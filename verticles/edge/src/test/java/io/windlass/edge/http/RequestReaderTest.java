@@ -66,14 +66,8 @@ class RequestReaderTest {
     @Test
     void fieldsAreReportedInDeclaredOrder() {
         assertBad("missing-transaction-id", "transaction_id", read(add, "", "{\"amount\":true}"));
-        assertBad(
-                "invalid-field",
-                "amount",
-                read(add, List.of("!"), "{\"amount\":1.5,\"transaction_id\":\"t\"}"));
-        assertBad(
-                "invalid-id",
-                "id",
-                read(add, List.of("!"), "{\"amount\":1,\"transaction_id\":\"t\"}"));
+        assertBad("invalid-field", "amount", read(add, List.of("!"), "{\"amount\":1.5,\"transaction_id\":\"t\"}"));
+        assertBad("invalid-id", "id", read(add, List.of("!"), "{\"amount\":1,\"transaction_id\":\"t\"}"));
         assertBad("invalid-field", "amount", read(add, "", "{\"transaction_id\":\"t\"}"));
     }
 
@@ -100,13 +94,11 @@ class RequestReaderTest {
     }
 
     private Read<Request> readWithKey(String body, String key) {
-        return add.read(
-                Caller.node(0).principal(), List.of("visits"), "", utf8(body), Optional.of(key));
+        return add.read(Caller.node(0).principal(), List.of("visits"), "", utf8(body), Optional.of(key));
     }
 
     private static Read<Request> read(RequestReader reader, String query, String body) {
-        return reader.read(
-                Caller.node(0).principal(), List.of("visits"), query, utf8(body), Optional.empty());
+        return reader.read(Caller.node(0).principal(), List.of("visits"), query, utf8(body), Optional.empty());
     }
 
     private static Read<Request> read(RequestReader reader, List<String> path, String body) {
@@ -128,7 +120,8 @@ class RequestReaderTest {
 
     private static RequestReader reader(Endpoint.Method method, String path) {
         return FEATURE.endpoints().stream()
-                .filter(endpoint -> endpoint.method() == method && endpoint.path().equals(path))
+                .filter(endpoint ->
+                        endpoint.method() == method && endpoint.path().equals(path))
                 .map(endpoint -> new RequestReader(endpoint, new CounterService(FEATURE)))
                 .findFirst()
                 .orElseThrow();

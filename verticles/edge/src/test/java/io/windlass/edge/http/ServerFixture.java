@@ -47,12 +47,8 @@ public final class ServerFixture implements AutoCloseable {
 
     public ServerFixture(HttpSettings settings, Callers callers) {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        shared =
-                SharedHttp.of(
-                        registry,
-                        callers,
-                        new MemoryPool("requests", settings.sizes().bodies()),
-                        new OpenConnections());
+        shared = SharedHttp.of(
+                registry, callers, new MemoryPool("requests", settings.sizes().bodies()), new OpenConnections());
         verticle = new HttpVerticle(settings, List.of(feature), service, status, shared);
         vertx.deployVerticle(verticle).await();
         log.start();
@@ -75,9 +71,7 @@ public final class ServerFixture implements AutoCloseable {
 
         @Override
         public Optional<Document> digest(String partition) {
-            return partition.equals("1")
-                    ? Optional.of(out -> out.text("digest", "0f"))
-                    : Optional.empty();
+            return partition.equals("1") ? Optional.of(out -> out.text("digest", "0f")) : Optional.empty();
         }
 
         @Override
@@ -109,8 +103,7 @@ public final class ServerFixture implements AutoCloseable {
         @Override
         public Future<Answer> raiseFormat() {
             return Future.succeededFuture(
-                    trouble.<Answer>map(why -> why)
-                            .orElse(Answer.done(out -> out.number("format", 1))));
+                    trouble.<Answer>map(why -> why).orElse(Answer.done(out -> out.number("format", 1))));
         }
 
         @Override

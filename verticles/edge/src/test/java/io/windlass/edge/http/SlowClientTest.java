@@ -19,20 +19,13 @@ class SlowClientTest {
     private static final HttpSettings USUAL = HttpSettings.of("127.0.0.1", 0);
 
     /** Its answers are more than the sockets of both sides hold. */
-    private static final String PIPELINE =
-            "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".repeat(10_000);
+    private static final String PIPELINE = "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".repeat(10_000);
 
     @Test
     void aClientThatPipelinesRequestsAndNeverReadsIsClosed() throws Exception {
         HttpTimes times = new HttpTimes(LONG, LONG, Duration.ofSeconds(1));
         HttpSettings settings =
-                new HttpSettings(
-                        USUAL.address(),
-                        Optional.empty(),
-                        USUAL.sizes(),
-                        times,
-                        USUAL.stream(),
-                        List.of());
+                new HttpSettings(USUAL.address(), Optional.empty(), USUAL.sizes(), times, USUAL.stream(), List.of());
         Callers callers = new Callers(List.of(), () -> Quota.UNLIMITED);
         try (ServerFixture server = new ServerFixture(settings, callers);
                 RawClient client = server.connect()) {

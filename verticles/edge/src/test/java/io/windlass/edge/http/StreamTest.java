@@ -29,11 +29,9 @@ import org.junit.jupiter.api.Test;
 
 class StreamTest {
     private final KeySecret key = KeySecret.draw(new Random(3));
-    private final ServerFixture server =
-            new ServerFixture(
-                    HttpSettings.of("127.0.0.1", 0),
-                    new Callers(
-                            List.of(key.key("7", "write").orElseThrow()), () -> Quota.UNLIMITED));
+    private final ServerFixture server = new ServerFixture(
+            HttpSettings.of("127.0.0.1", 0),
+            new Callers(List.of(key.key("7", "write").orElseThrow()), () -> Quota.UNLIMITED));
 
     @AfterEach
     void stop() {
@@ -48,10 +46,8 @@ class StreamTest {
             assertEquals(
                     "{\"op\":\"reply\",\"id\":\"1\",\"status\":201",
                     client.ask(put("1", "{\"start\":3}")).substring(0, 35));
-            String found =
-                    client.ask(
-                            "{\"op\":\"query\",\"id\":\"2\",\"endpoint\":"
-                                    + "\"GET /v1/counters/visits?unit=men\"}");
+            String found = client.ask(
+                    "{\"op\":\"query\",\"id\":\"2\",\"endpoint\":" + "\"GET /v1/counters/visits?unit=men\"}");
             assertTrue(found.contains("\"value\":3,\"unit\":\"men\""), found);
         }
     }
@@ -75,10 +71,7 @@ class StreamTest {
             assertTrue(answer.contains("\"pointer\":\"/start\""), answer);
             answer = client.ask(put("2", "{}").replace("/v1/counters/visits", "/v1/nowhere"));
             assertTrue(answer.contains("\"code\":\"not-found\""), answer);
-            answer =
-                    client.ask(
-                            put("2", "{}")
-                                    .replace("/v1/counters/visits", "/v1/counters/visits/add"));
+            answer = client.ask(put("2", "{}").replace("/v1/counters/visits", "/v1/counters/visits/add"));
             assertTrue(answer.contains("\"code\":\"method-not-allowed\""), answer);
             answer = client.ask(put("3", "{}").replace("visits", "%ff"));
             assertTrue(answer.contains("\"code\":\"malformed-url\""), answer);
@@ -193,20 +186,15 @@ class StreamTest {
         HttpSettings usual = HttpSettings.of("127.0.0.1", 0);
         StreamLimits limits = new StreamLimits(16, 64 * 1024, 16 * 1024, Duration.ofMillis(300));
         return new ServerFixture(
-                new HttpSettings(
-                        usual.address(),
-                        usual.tls(),
-                        usual.sizes(),
-                        usual.times(),
-                        limits,
-                        List.of()),
+                new HttpSettings(usual.address(), usual.tls(), usual.sizes(), usual.times(), limits, List.of()),
                 new Callers(List.of(), () -> Quota.UNLIMITED));
     }
 
     /** The code with which the server closes after one frame. */
     private int raw(int head, byte[] payload) throws Exception {
         try (RawClient client = server.connect()) {
-            client.send(handshake("Authorization: Bearer " + key.text() + "\r\n")).read();
+            client.send(handshake("Authorization: Bearer " + key.text() + "\r\n"))
+                    .read();
             client.send(RawFrames.masked(head, payload));
             return RawFrames.closeCode(client);
         }
@@ -247,14 +235,11 @@ class StreamTest {
         private final WebSocket socket;
 
         Client() {
-            socket =
-                    HttpClient.newHttpClient()
-                            .newWebSocketBuilder()
-                            .header("Authorization", "Bearer " + key.text())
-                            .buildAsync(
-                                    URI.create("ws://127.0.0.1:" + server.port() + "/v1/stream"),
-                                    this)
-                            .join();
+            socket = HttpClient.newHttpClient()
+                    .newWebSocketBuilder()
+                    .header("Authorization", "Bearer " + key.text())
+                    .buildAsync(URI.create("ws://127.0.0.1:" + server.port() + "/v1/stream"), this)
+                    .join();
         }
 
         void send(String message) {

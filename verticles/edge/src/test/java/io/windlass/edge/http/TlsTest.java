@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TlsTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private TestCertificate first;
     private ServerFixture server;
 
@@ -30,16 +32,15 @@ class TlsTest {
     void start() throws Exception {
         first = TestCertificate.make(directory, "first").write(Instant.ofEpochSecond(1));
         HttpSettings plain = HttpSettings.of("127.0.0.1", 0);
-        server =
-                new ServerFixture(
-                        new HttpSettings(
-                                plain.address(),
-                                Optional.of(first.files()),
-                                plain.sizes(),
-                                plain.times(),
-                                plain.stream(),
-                                List.of()),
-                        new Callers(List.of(), () -> Quota.UNLIMITED));
+        server = new ServerFixture(
+                new HttpSettings(
+                        plain.address(),
+                        Optional.of(first.files()),
+                        plain.sizes(),
+                        plain.times(),
+                        plain.stream(),
+                        List.of()),
+                new Callers(List.of(), () -> Quota.UNLIMITED));
     }
 
     @AfterEach
@@ -57,10 +58,8 @@ class TlsTest {
     void aClientThatTrustsTheCertificateIsServed() throws Exception {
         for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
             try (SSLSocket socket = first.connect(server.port(), protocol)) {
-                socket.getOutputStream()
-                        .write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
-                assertEquals(
-                        "HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), UTF_8));
+                socket.getOutputStream().write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(UTF_8));
+                assertEquals("HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), UTF_8));
             }
         }
     }
@@ -68,7 +67,8 @@ class TlsTest {
     @Test
     void olderVersionsAreRefused() {
         assertThrows(
-                SSLHandshakeException.class, () -> first.connect(server.port(), "TLSv1.1").close());
+                SSLHandshakeException.class,
+                () -> first.connect(server.port(), "TLSv1.1").close());
     }
 
     @Test

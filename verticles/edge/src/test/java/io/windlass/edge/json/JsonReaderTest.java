@@ -38,23 +38,21 @@ class JsonReaderTest {
                         List.of(1L, "b", List.of()),
                         "map",
                         Map.of("x", Map.of())),
-                good(
-                        "{\"text\":\"a\\\"\u00e9\\ud83d\\ude00\",\"whole\":-9223372036854775808,"
-                                + "\"fraction\":12.50,\"power\":1e3,\"yes\":true,\"no\":false,"
-                                + "\"nothing\":null,\"list\":[1,\"b\",[]],\"map\":{\"x\":{}}} \n"));
+                good("{\"text\":\"a\\\"\u00e9\\ud83d\\ude00\",\"whole\":-9223372036854775808,"
+                        + "\"fraction\":12.50,\"power\":1e3,\"yes\":true,\"no\":false,"
+                        + "\"nothing\":null,\"list\":[1,\"b\",[]],\"map\":{\"x\":{}}} \n"));
     }
 
     @Test
     void membersKeepTheOrderOfTheText() {
         assertEquals(
-                List.of("z", "a", "m"), List.copyOf(good("{\"z\":1,\"a\":2,\"m\":3}").keySet()));
+                List.of("z", "a", "m"),
+                List.copyOf(good("{\"z\":1,\"a\":2,\"m\":3}").keySet()));
     }
 
     @Test
     void aWholeNumberBeyondLongIsExact() {
-        assertEquals(
-                Map.of("n", new BigDecimal("9223372036854775808")),
-                good("{\"n\":9223372036854775808}"));
+        assertEquals(Map.of("n", new BigDecimal("9223372036854775808")), good("{\"n\":9223372036854775808}"));
     }
 
     @ParameterizedTest
@@ -138,24 +136,20 @@ class JsonReaderTest {
     @Test
     void nestingIsBounded() {
         assertEquals(1, good("{\"a\":" + "[".repeat(15) + "]".repeat(15) + "}").size());
-        assertMalformed(
-                ("{\"a\":" + "[".repeat(16) + "]".repeat(16) + "}")
-                        .getBytes(StandardCharsets.UTF_8));
+        assertMalformed(("{\"a\":" + "[".repeat(16) + "]".repeat(16) + "}").getBytes(StandardCharsets.UTF_8));
         assertMalformed("{\"a\":".repeat(10_000).getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
     void longTextsAndNumbersAreMalformed() {
-        assertMalformed(
-                ("{\"a\":\"" + "x".repeat(2_200_000) + "\"}").getBytes(StandardCharsets.UTF_8));
+        assertMalformed(("{\"a\":\"" + "x".repeat(2_200_000) + "\"}").getBytes(StandardCharsets.UTF_8));
         assertMalformed(("{\"" + "x".repeat(2_000) + "\":1}").getBytes(StandardCharsets.UTF_8));
         assertMalformed(("{\"a\":" + "9".repeat(65) + "}").getBytes(StandardCharsets.UTF_8));
     }
 
     @Test
     void theDetailNamesNoClassAndNoBytesOfTheClient() {
-        Read<Map<String, Object>> read =
-                JsonReader.read("{\"a\":".getBytes(StandardCharsets.UTF_8));
+        Read<Map<String, Object>> read = JsonReader.read("{\"a\":".getBytes(StandardCharsets.UTF_8));
         String detail = ((Read.Bad<Map<String, Object>>) read).why().detail();
         assertTrue(!detail.contains("com.fasterxml") && !detail.contains("byte["), detail);
     }
@@ -169,7 +163,8 @@ class JsonReaderTest {
     private static void assertMalformed(byte[] body) {
         Read<Map<String, Object>> read = JsonReader.read(body);
         assertInstanceOf(Read.Bad.class, read);
-        assertEquals("malformed-json", ((Read.Bad<Map<String, Object>>) read).why().code());
+        assertEquals(
+                "malformed-json", ((Read.Bad<Map<String, Object>>) read).why().code());
     }
 
     /** An object with one text that holds these bytes. */

@@ -15,11 +15,10 @@ class JsonWriterTest {
     @Test
     void aDocumentBeyondALimitIsGivenUpEarlyAndCanBeMeasured() {
         AtomicInteger written = new AtomicInteger();
-        Document row =
-                out -> {
-                    written.incrementAndGet();
-                    out.text("value", "x".repeat(1_000));
-                };
+        Document row = out -> {
+            written.incrementAndGet();
+            out.text("value", "x".repeat(1_000));
+        };
         Document page = out -> out.list("rows", Collections.nCopies(1_000, row));
 
         assertEquals(Optional.empty(), JsonWriter.writeUpTo(page, 20_000));
@@ -31,16 +30,15 @@ class JsonWriterTest {
     @Test
     void everyKindOfMemberIsWrittenCompactly() {
         Document inner = out -> out.number("n", 1);
-        Document document =
-                out -> {
-                    out.text("text", "\"\n\u00e9\ud83d\ude00");
-                    out.number("number", Long.MIN_VALUE);
-                    out.flag("flag", true);
-                    out.absent("absent");
-                    out.object("object", inner);
-                    out.list("list", List.of(inner, none -> {}));
-                    out.texts("texts", List.of("a", ""));
-                };
+        Document document = out -> {
+            out.text("text", "\"\n\u00e9\ud83d\ude00");
+            out.number("number", Long.MIN_VALUE);
+            out.flag("flag", true);
+            out.absent("absent");
+            out.object("object", inner);
+            out.list("list", List.of(inner, none -> {}));
+            out.texts("texts", List.of("a", ""));
+        };
         assertEquals(
                 "{\"text\":\"\\\"\\n\u00e9\ud83d\ude00\",\"number\":-9223372036854775808,"
                         + "\"flag\":true,\"absent\":null,\"object\":{\"n\":1},"

@@ -23,9 +23,7 @@ class CallQueueTest {
         queue.answered();
         queue.serve(() -> true);
 
-        assertEquals(
-                List.of(List.of(ApiKeys.PRODUCE), List.of(ApiKeys.PRODUCE, ApiKeys.PRODUCE)),
-                served);
+        assertEquals(List.of(List.of(ApiKeys.PRODUCE), List.of(ApiKeys.PRODUCE, ApiKeys.PRODUCE)), served);
     }
 
     @Test
@@ -41,10 +39,7 @@ class CallQueueTest {
 
     /** The queue looks at the header only. */
     private void arrive(ApiKeys key) {
-        queue.add(
-                new WireCall(
-                        null, new RequestHeader(key, (short) 4, "test", 1), null, answer -> {}),
-                1 << 20);
+        queue.add(new WireCall(null, new RequestHeader(key, (short) 4, "test", 1), null, answer -> {}), 1 << 20);
         queue.serve(() -> true);
     }
 }

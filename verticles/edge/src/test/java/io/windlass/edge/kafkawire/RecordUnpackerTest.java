@@ -23,11 +23,9 @@ class RecordUnpackerTest {
     @Test
     void whatKafkasClientsCompressNeedsSmallBuffers() throws IOException {
         for (CompressionType type : CompressionType.values()) {
-            ByteBuffer batch =
-                    MemoryRecords.withRecords(
-                                    Compression.of(type).build(),
-                                    new SimpleRecord(new byte[500_000]))
-                            .buffer();
+            ByteBuffer batch = MemoryRecords.withRecords(
+                            Compression.of(type).build(), new SimpleRecord(new byte[500_000]))
+                    .buffer();
             ByteBuffer packed = batch.slice(HEAD, batch.limit() - HEAD);
 
             assertTrue(unpacker.bufferBytes(type.id, packed) < 500_000, type.name);
@@ -43,11 +41,8 @@ class RecordUnpackerTest {
         String twoGigabytes = "ffffffff07";
 
         assertTrue(unpacker.bufferBytes(SNAPPY, bytes(twoGigabytes)) > Integer.MAX_VALUE);
-        assertTrue(
-                unpacker.bufferBytes(SNAPPY, bytes(head + "00000005" + twoGigabytes))
-                        > Integer.MAX_VALUE);
-        assertThrows(
-                IOException.class, () -> unpacker.bufferBytes(SNAPPY, bytes(head + "1fffffff00")));
+        assertTrue(unpacker.bufferBytes(SNAPPY, bytes(head + "00000005" + twoGigabytes)) > Integer.MAX_VALUE);
+        assertThrows(IOException.class, () -> unpacker.bufferBytes(SNAPPY, bytes(head + "1fffffff00")));
     }
 
     private static ByteBuffer bytes(String hex) {

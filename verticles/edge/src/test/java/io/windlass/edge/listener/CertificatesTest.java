@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A certificate and its key are taken together or not at all. */
 class CertificatesTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final Vertx vertx = Vertx.vertx();
     private final List<ServerSSLOptions> taken = new ArrayList<>();
 
@@ -40,8 +42,7 @@ class CertificatesTest {
         await(certificates.watch());
         // when only one of two files has been copied over the old ones
         second.writeCertificate(Instant.EPOCH);
-        CompletionException refused =
-                assertThrows(CompletionException.class, () -> await(certificates.look()));
+        CompletionException refused = assertThrows(CompletionException.class, () -> await(certificates.look()));
         // then nothing is taken
         assertEquals(
                 "the key in %s is not that of the certificate in %s"
@@ -66,13 +67,10 @@ class CertificatesTest {
 
     @Test
     void eachKindOfKeyIsCompared() throws GeneralSecurityException {
-        List<KeyPair> pairs =
-                List.of(rsa(), rsa(), curve("secp256r1"), curve("secp256r1"), curve("secp384r1"));
+        List<KeyPair> pairs = List.of(rsa(), rsa(), curve("secp256r1"), curve("secp256r1"), curve("secp384r1"));
         for (KeyPair one : pairs) {
             assertTrue(KeyMatch.fits(one.getPublic(), one.getPrivate()));
-            pairs.stream()
-                    .filter(other -> other != one)
-                    .forEach(other -> assertFalse(fits(one, other)));
+            pairs.stream().filter(other -> other != one).forEach(other -> assertFalse(fits(one, other)));
         }
     }
 

@@ -18,17 +18,8 @@ public record TestAuthority(Path directory) {
     public static TestAuthority make(Path parent, String name) throws Exception {
         Path directory = Files.createDirectory(parent.resolve(name));
         Path store = directory.resolve(STORE);
-        TestCertificate.keytool(
-                store,
-                "-genkeypair",
-                "-alias",
-                "authority",
-                "-dname",
-                "CN=" + name,
-                "-ext",
-                "bc:c");
-        new TestCertificate(directory, load(store), certificate(store, "authority"))
-                .writeCertificate(Instant.EPOCH);
+        TestCertificate.keytool(store, "-genkeypair", "-alias", "authority", "-dname", "CN=" + name, "-ext", "bc:c");
+        new TestCertificate(directory, load(store), certificate(store, "authority")).writeCertificate(Instant.EPOCH);
         return new TestAuthority(directory);
     }
 
@@ -41,17 +32,8 @@ public record TestAuthority(Path directory) {
     public TestCertificate sign(String name) throws Exception {
         Path own = Files.createDirectory(directory.resolve(name));
         Path store = Files.copy(directory.resolve(STORE), own.resolve("node.p12"));
-        TestCertificate.keytool(
-                store,
-                "-genkeypair",
-                "-alias",
-                "node",
-                "-dname",
-                "CN=" + name,
-                "-signer",
-                "authority");
-        return new TestCertificate(own, load(store), certificate(store, "node"))
-                .write(Instant.EPOCH);
+        TestCertificate.keytool(store, "-genkeypair", "-alias", "node", "-dname", "CN=" + name, "-signer", "authority");
+        return new TestCertificate(own, load(store), certificate(store, "node")).write(Instant.EPOCH);
     }
 
     private static KeyStore load(Path store) throws Exception {

@@ -29,8 +29,7 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
         Path file = directory.resolve(name + ".p12");
         keytool(file, "-genkeypair", "-alias", "node", "-dname", "CN=" + name);
         KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
-        return new TestCertificate(
-                directory, store, (X509Certificate) store.getCertificate("node"));
+        return new TestCertificate(directory, store, (X509Certificate) store.getCertificate("node"));
     }
 
     /** Has keytool make a key in a store. */
@@ -55,7 +54,8 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
     /** The files as a server takes them. */
     public TlsFiles files() {
         return new TlsFiles(
-                directory.resolve("cert.pem").toString(), directory.resolve("key.pem").toString());
+                directory.resolve("cert.pem").toString(),
+                directory.resolve("key.pem").toString());
     }
 
     /** Writes its files as if at this time. */
@@ -72,8 +72,7 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
 
     /** Connects to a server of this machine, and trusts this certificate alone. */
     public SSLSocket connect(int port, String protocol) throws Exception {
-        TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null, PASSWORD);
         trusted.setCertificateEntry("node", certificate);
@@ -97,14 +96,13 @@ public record TestCertificate(Path directory, KeyStore store, X509Certificate ce
     }
 
     private void write(String name, String kind, byte[] bytes, Instant time) throws IOException {
-        String text =
-                "-----BEGIN "
-                        + kind
-                        + "-----\n"
-                        + Base64.getMimeEncoder().encodeToString(bytes)
-                        + "\n-----END "
-                        + kind
-                        + "-----\n";
+        String text = "-----BEGIN "
+                + kind
+                + "-----\n"
+                + Base64.getMimeEncoder().encodeToString(bytes)
+                + "\n-----END "
+                + kind
+                + "-----\n";
         Files.writeString(directory.resolve(name), text);
         Files.setLastModifiedTime(directory.resolve(name), FileTime.from(time));
     }

@@ -24,7 +24,9 @@ class TrailCatchUpTest {
     private static final Id128 ANN = new Id128(1, 2);
     private static final Id128 BEN = new Id128(3, 4);
 
-    @TempDir private Path place;
+    @TempDir
+    private Path place;
+
     private final Map<String, ReplicaLink.Receiver> network = new HashMap<>();
     private long nowNanos;
 
@@ -73,10 +75,7 @@ class TrailCatchUpTest {
     private TrailCatchUp node(String name, TrailFiles files, List<String> others) {
         TrailPeers peers = new TrailPeers(new Wire(name), others);
         TrailCatchUp catchUp =
-                new TrailCatchUp(
-                        peers,
-                        () -> nowNanos,
-                        (from, since, onRead) -> part(files, from, since, onRead));
+                new TrailCatchUp(peers, () -> nowNanos, (from, since, onRead) -> part(files, from, since, onRead));
         peers.open(catchUp, (thing, step) -> add(files, thing, step.timeNanos()));
         return catchUp;
     }
@@ -94,9 +93,7 @@ class TrailCatchUpTest {
 
     private void add(TrailFiles files, Id128 thing, long timeNanos) {
         try {
-            files.add(
-                    Map.of(thing, List.of(new Trails.Location(timeNanos, 7, 8))),
-                    Math.max(timeNanos, nowNanos));
+            files.add(Map.of(thing, List.of(new Trails.Location(timeNanos, 7, 8))), Math.max(timeNanos, nowNanos));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

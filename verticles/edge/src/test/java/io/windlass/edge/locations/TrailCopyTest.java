@@ -23,7 +23,8 @@ class TrailCopyTest {
     private static final Id128 ANN = new Id128(1, 2);
     private static final Id128 BEN = new Id128(3, 4);
 
-    @TempDir private Path place;
+    @TempDir
+    private Path place;
 
     @Test
     void aCopyHasAllWholeRecordsOfAllDays() throws IOException {
@@ -58,9 +59,7 @@ class TrailCopyTest {
         Path data = place.resolve("data");
         try (TrailFiles files = new TrailFiles(data.resolve(TrailStore.DIRECTORY), 30)) {
             for (int steps : List.of(40_000, 40_000, 70_000, 1)) {
-                files.add(
-                        Map.of(ANN, Collections.nCopies(steps, new Trails.Location(DAY, 7, 8))),
-                        DAY);
+                files.add(Map.of(ANN, Collections.nCopies(steps, new Trails.Location(DAY, 7, 8))), DAY);
             }
         }
 
@@ -88,6 +87,8 @@ class TrailCopyTest {
     }
 
     private static List<Long> times(TrailFiles files) throws IOException {
-        return files.read(ANN, 0, 3 * DAY, 10).stream().map(Trails.Location::timeNanos).toList();
+        return files.read(ANN, 0, 3 * DAY, 10).stream()
+                .map(Trails.Location::timeNanos)
+                .toList();
     }
 }

@@ -18,7 +18,9 @@ class TrailFilesTest {
     private static final long DAY = Duration.ofDays(1).toNanos();
     private static final Id128 ANN = new Id128(1, 2);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private TrailFiles files;
 
     @BeforeEach

@@ -47,10 +47,7 @@ final class HeldRuns implements RunService {
     }
 
     @Override
-    public <S> void submitAll(
-            Feature<S> feature,
-            List<Read<Verb.Intent<S>>> intents,
-            Consumer<List<Reply>> onReplies) {
+    public <S> void submitAll(Feature<S> feature, List<Read<Verb.Intent<S>>> intents, Consumer<List<Reply>> onReplies) {
         take("change", intents, onReplies);
     }
 
@@ -70,17 +67,13 @@ final class HeldRuns implements RunService {
 
     @Override
     public <S> void gather(
-            Feature<S> feature,
-            Verb.Gathering<S> gathering,
-            Freshness freshness,
-            Consumer<Reply> onReply) {
+            Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply) {
         runs.add("gather");
         List<Reply> replies = List.of(Reply.of(gathering.answer().orElseThrow()));
         held.add(new Held(replies, all -> onReply.accept(all.get(0))));
     }
 
-    private <T extends Verb.Routed<?>> void take(
-            String kind, List<Read<T>> demands, Consumer<List<Reply>> onReplies) {
+    private <T extends Verb.Routed<?>> void take(String kind, List<Read<T>> demands, Consumer<List<Reply>> onReplies) {
         List<Reply> replies = demands.stream().map(this::reply).toList();
         runs.add(kind + " " + demands.size());
         held.add(new Held(replies, onReplies));

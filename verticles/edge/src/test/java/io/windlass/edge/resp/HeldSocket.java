@@ -30,11 +30,10 @@ final class HeldSocket {
 
     /** As a connection sees it. */
     NetSocketInternal socket() {
-        return (NetSocketInternal)
-                Proxy.newProxyInstance(
-                        HeldSocket.class.getClassLoader(),
-                        new Class<?>[] {NetSocketInternal.class},
-                        (proxy, method, arguments) -> call(proxy, method.getName(), arguments));
+        return (NetSocketInternal) Proxy.newProxyInstance(
+                HeldSocket.class.getClassLoader(),
+                new Class<?>[] {NetSocketInternal.class},
+                (proxy, method, arguments) -> call(proxy, method.getName(), arguments));
     }
 
     /** The client sends this. */

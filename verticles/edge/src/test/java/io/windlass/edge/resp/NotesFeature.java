@@ -69,19 +69,16 @@ final class NotesFeature implements Feature<Void> {
                 access,
                 usage,
                 List.of("a"),
-                (tenant, words) ->
-                        words.size() == 1
-                                ? Read.good(demand(access, words.get(0)))
-                                : Read.bad("invalid-argument", "", "one word"));
+                (tenant, words) -> words.size() == 1
+                        ? Read.good(demand(access, words.get(0)))
+                        : Read.bad("invalid-argument", "", "one word"));
     }
 
     private static Verb.Demand<Void> demand(Endpoint.Scope access, String word) {
         Route route = Route.of(0, word);
         return access == Endpoint.Scope.READ
                 ? new Verb.Inquiry<>(
-                        route,
-                        (state, now) ->
-                                new Finding.Found<>(Answer.done(out -> out.text("word", word))))
+                        route, (state, now) -> new Finding.Found<>(Answer.done(out -> out.text("word", word))))
                 : new Verb.Intent<>(route, null);
     }
 }

@@ -30,13 +30,12 @@ class RespConnectionTest {
     private final HeldRuns runs = new HeldRuns();
     private final HeldSocket client = new HeldSocket();
     private final ReplyRoom room = new ReplyRoom(new MemoryPool("replies", 1 << 20), UNREAD_MAX);
-    private final SharedResp shared =
-            SharedResp.of(
-                    new SimpleMeterRegistry(),
-                    new Callers(List.of(), () -> Quota.UNLIMITED),
-                    new OpenConnections(),
-                    new MemoryPool("requests", 1 << 20),
-                    room);
+    private final SharedResp shared = SharedResp.of(
+            new SimpleMeterRegistry(),
+            new Callers(List.of(), () -> Quota.UNLIMITED),
+            new OpenConnections(),
+            new MemoryPool("requests", 1 << 20),
+            room);
 
     @Test
     void readsOnHoweverTheRequestsCome() {

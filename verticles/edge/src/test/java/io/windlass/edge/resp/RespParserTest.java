@@ -48,9 +48,7 @@ class RespParserTest {
     void wordsInQuotesMayHaveSpaces() throws Exception {
         String line = "ZADD chess 1 \"Ann \\\"A\\\" \\xc3\\xa9\" 2 'O\\'Neil' \"\"\r\n";
         parser.feed(line.getBytes(StandardCharsets.ISO_8859_1));
-        assertEquals(
-                List.of(List.of("ZADD", "chess", "1", "Ann \"A\" \u00c3\u00a9", "2", "O'Neil", "")),
-                requests);
+        assertEquals(List.of(List.of("ZADD", "chess", "1", "Ann \"A\" \u00c3\u00a9", "2", "O'Neil", "")), requests);
     }
 
     @ParameterizedTest
@@ -68,24 +66,19 @@ class RespParserTest {
                 "*1\r\n$5000000\r\n"
             })
     void whatIsNoRequestEndsTheConnection(String bytes) {
-        assertThrows(
-                RespParser.BrokenException.class,
-                () -> parser.feed(bytes.getBytes(StandardCharsets.ISO_8859_1)));
+        assertThrows(RespParser.BrokenException.class, () -> parser.feed(bytes.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     @Test
     void aRequestThatNeverEndsIsNotKept() {
-        byte[] argument =
-                ("$50000\r\n" + "x".repeat(50_000) + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
-        assertThrows(
-                RespParser.BrokenException.class,
-                () -> {
-                    parser.feed("*1000\r\n".getBytes(StandardCharsets.ISO_8859_1));
-                    for (int i = 0; i < 1_000; i++) {
-                        parser.feed(argument);
-                        assertTrue(parser.heldBytes() <= RespParser.REQUEST_BYTES_MAX);
-                    }
-                });
+        byte[] argument = ("$50000\r\n" + "x".repeat(50_000) + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+        assertThrows(RespParser.BrokenException.class, () -> {
+            parser.feed("*1000\r\n".getBytes(StandardCharsets.ISO_8859_1));
+            for (int i = 0; i < 1_000; i++) {
+                parser.feed(argument);
+                assertTrue(parser.heldBytes() <= RespParser.REQUEST_BYTES_MAX);
+            }
+        });
     }
 
     private static List<String> words(Random random) {

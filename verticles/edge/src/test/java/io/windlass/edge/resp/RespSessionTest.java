@@ -40,8 +40,7 @@ class RespSessionTest implements RespSession.Line {
     @Test
     void aKeyOpensWhatItsScopesAllow() {
         KeySecret key = KeySecret.draw(new Random(1));
-        Callers callers =
-                new Callers(List.of(key.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
+        Callers callers = new Callers(List.of(key.key("0", "read").orElseThrow()), () -> Quota.UNLIMITED);
         RespSession session = session(callers);
         say(session, "LOOK a", "PING", "AUTH nobody", "AUTH default " + key.text());
         say(session, "NOTE a", "LOOK b");
@@ -56,11 +55,7 @@ class RespSessionTest implements RespSession.Line {
     @Test
     void aKeyCannotCopyWhatItCannotRead() {
         KeySecret key = KeySecret.draw(new Random(1));
-        RespSession session =
-                session(
-                        new Callers(
-                                List.of(key.key("0", "score").orElseThrow()),
-                                () -> Quota.UNLIMITED));
+        RespSession session = session(new Callers(List.of(key.key("0", "score").orElseThrow()), () -> Quota.UNLIMITED));
         say(session, "AUTH " + key.text(), "MOVE a b");
         assertEquals("+OK -NOPERM the key does not have the scope read ", said());
     }
@@ -93,8 +88,7 @@ class RespSessionTest implements RespSession.Line {
         assertEquals("$-1 +OK $4 game ", said());
         say(session, "COMMAND COUNT", "COMMAND INFO look", "CONFIG GET append*");
         assertEquals(
-                ":3 *1 *6 $4 look :2 *1 +readonly :0 :0 :0"
-                        + " *4 $11 appendfsync $6 always $10 appendonly $3 yes ",
+                ":3 *1 *6 $4 look :2 *1 +readonly :0 :0 :0" + " *4 $11 appendfsync $6 always $10 appendonly $3 yes ",
                 said());
         say(session, "INFO persistence", "SELECT 1");
         assertEquals(

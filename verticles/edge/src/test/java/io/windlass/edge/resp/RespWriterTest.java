@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 
 /** The bytes of replies, as the specification of the protocol has them. */
 class RespWriterTest {
-    private static final Document RANKED =
-            out -> {
-                out.text("member", "u1");
-                out.number("score", 120);
-            };
+    private static final Document RANKED = out -> {
+        out.text("member", "u1");
+        out.number("score", 120);
+    };
 
     @Test
     void oneValueComesByItself() {
@@ -31,8 +30,7 @@ class RespWriterTest {
                 String text = Long.toString(number);
                 assertEquals(":" + text + "\r\n", written(2, out -> out.number("rank", number)));
                 assertEquals(
-                        "$" + text.length() + "\r\n" + text + "\r\n",
-                        written(2, out -> out.number("score", number)));
+                        "$" + text.length() + "\r\n" + text + "\r\n", written(2, out -> out.number("score", number)));
             }
         }
     }

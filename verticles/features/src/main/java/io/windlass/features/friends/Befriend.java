@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param endNanos when the friendship ends, {@link Long#MAX_VALUE} for never
  */
 @Message(value = 0x0402, format = 2)
-record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos)
-        implements FriendsCommand {
+record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos) implements FriendsCommand {
     @Override
     public boolean isOpening() {
         return true;
@@ -50,8 +49,7 @@ record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, lon
         Precision first = known.map(Friendship::firstShown).orElse(ofOther);
         Precision second = known.map(Friendship::secondShown).orElse(ofOther);
         boolean hasChosen = known.isPresent() && !state.isInvited(pair, isByFirst);
-        Precision own =
-                precision.orElse(hasChosen ? (isByFirst ? first : second) : Precision.EXACT);
+        Precision own = precision.orElse(hasChosen ? (isByFirst ? first : second) : Precision.EXACT);
         return new Friendship(
                 pair.firstKey(),
                 pair.secondKey(),

@@ -11,13 +11,10 @@ import io.windlass.kernel.rule.Outcome;
 record ConfirmFriendship(Pair pair, long decidedNanos) implements FriendsCommand {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        boolean isWaiting =
-                state.friendship(pair)
-                        .filter(one -> one.state().isToTell())
-                        .filter(one -> one.decidedNanos() == decidedNanos)
-                        .isPresent();
-        return isWaiting
-                ? Outcome.logged(new FriendshipConfirmed(this))
-                : Outcome.answered(FriendsEvent.NOTHING);
+        boolean isWaiting = state.friendship(pair)
+                .filter(one -> one.state().isToTell())
+                .filter(one -> one.decidedNanos() == decidedNanos)
+                .isPresent();
+        return isWaiting ? Outcome.logged(new FriendshipConfirmed(this)) : Outcome.answered(FriendsEvent.NOTHING);
     }
 }

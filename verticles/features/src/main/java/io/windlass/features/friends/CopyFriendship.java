@@ -14,12 +14,7 @@ import io.windlass.kernel.rule.Outcome;
  */
 @Message(value = 0x0404, format = 2)
 record CopyFriendship(
-        Pair pair,
-        Precision firstShown,
-        Precision secondShown,
-        boolean hasEnded,
-        long endNanos,
-        long decidedNanos)
+        Pair pair, Precision firstShown, Precision secondShown, boolean hasEnded, long endNanos, long decidedNanos)
         implements FriendsCommand {
     /** The copy of a friendship as it is now. */
     static CopyFriendship of(Friendship friendship, Pair pair) {
@@ -34,12 +29,9 @@ record CopyFriendship(
 
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        boolean isKnown =
-                state.friendship(pair)
-                        .filter(one -> one.decidedNanos() >= decidedNanos)
-                        .isPresent();
-        return isKnown
-                ? Outcome.answered(FriendsEvent.NOTHING)
-                : Outcome.logged(new FriendshipCopied(this));
+        boolean isKnown = state.friendship(pair)
+                .filter(one -> one.decidedNanos() >= decidedNanos)
+                .isPresent();
+        return isKnown ? Outcome.answered(FriendsEvent.NOTHING) : Outcome.logged(new FriendshipCopied(this));
     }
 }

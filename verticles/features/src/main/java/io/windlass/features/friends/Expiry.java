@@ -33,9 +33,7 @@ final class Expiry {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             Outcome<Friends> plain = copy.decide(state, moment);
-            return plain instanceof Outcome.Logged<Friends>
-                    ? Outcome.logged(new ExpiriesCopied(this))
-                    : plain;
+            return plain instanceof Outcome.Logged<Friends> ? Outcome.logged(new ExpiriesCopied(this)) : plain;
         }
     }
 
@@ -66,9 +64,7 @@ final class Expiry {
         public Outcome<Friends> decide(Friends state, Moment moment) {
             Expiries.Sides sides = state.sides(pair);
             return sides.early() <= moment.timeNanos()
-                    ? Outcome.logged(
-                            new SharingExpired(
-                                    this, sides.first().equals(Optional.of(sides.early()))))
+                    ? Outcome.logged(new SharingExpired(this, sides.first().equals(Optional.of(sides.early()))))
                     : Outcome.answered(FriendsEvent.NOTHING);
         }
     }
@@ -79,8 +75,7 @@ final class Expiry {
         @Override
         public void evolve(Friends state, Moment moment) {
             Pair pair = cause.pair();
-            state.put(
-                    state.friendship(pair).orElseThrow().hiding(isFirst, moment.timeNanos()), pair);
+            state.put(state.friendship(pair).orElseThrow().hiding(isFirst, moment.timeNanos()), pair);
             state.put(pair, state.sides(pair).with(isFirst, Optional.empty()), false);
         }
 

@@ -21,8 +21,7 @@ record ForgetFriendship(Pair pair) implements FriendsCommand {
 
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
-        Optional<Friendship> due =
-                state.friendship(pair).filter(one -> one.wakeNanos() <= moment.timeNanos());
+        Optional<Friendship> due = state.friendship(pair).filter(one -> one.wakeNanos() <= moment.timeNanos());
         if (due.isEmpty()) {
             return Outcome.answered(FriendsEvent.NOTHING);
         }

@@ -9,10 +9,12 @@ import java.util.Optional;
 record FriendDocument(
         @Property(value = "The user.", example = "u1") String userId,
         @Property(value = "The friend.", example = "u2") String friendId,
+
         @Property("The precision with which the friend sees the user's location.")
-                Precision precision,
+        Precision precision,
+
         @Property(
-                        value = "The time when the user stops sharing with the friend.",
-                        example = "2027-03-01T00:00:00.000000000Z")
-                Optional<Long> expiresAtNanos)
+                value = "The time when the user stops sharing with the friend.",
+                example = "2027-03-01T00:00:00.000000000Z")
+        Optional<Long> expiresAtNanos)
         implements RecordDocument {}

@@ -34,22 +34,20 @@ final class FriendsEndpoints {
 
     private static final String USER = "/v1/users/{user_id}";
     private static final String FRIEND = USER + "/friends/{friend_id}";
-    private static final Result PROFILE =
-            Result.of(
-                    Result.Member.of(FriendsFields.USER_ID),
-                    Result.Member.of(FriendsFields.PROFILE_NAME).orNull(),
-                    Result.Member.of(FriendsFields.METADATA));
+    private static final Result PROFILE = Result.of(
+            Result.Member.of(FriendsFields.USER_ID),
+            Result.Member.of(FriendsFields.PROFILE_NAME).orNull(),
+            Result.Member.of(FriendsFields.METADATA));
 
-    static final List<Endpoint<Friends>> ALL =
-            List.of(
-                    CONDITIONS.guard(putUser()),
-                    ListUsers.endpoint(PROFILE),
-                    findUser(),
-                    befriend(),
-                    unfriend(),
-                    listFriends(),
-                    deleteUser(),
-                    findFriend());
+    static final List<Endpoint<Friends>> ALL = List.of(
+            CONDITIONS.guard(putUser()),
+            ListUsers.endpoint(PROFILE),
+            findUser(),
+            befriend(),
+            unfriend(),
+            listFriends(),
+            deleteUser(),
+            findFriend());
 
     private FriendsEndpoints() {}
 
@@ -58,36 +56,37 @@ final class FriendsEndpoints {
             @Tenant int tenant,
             @Property(value = "The user.", example = "u1") String userId,
             @Property(value = "The friend.", example = "u2") String friendId,
+
             @Property("The precision with which the friend sees the user's location.")
-                    Optional<Precision> precision,
+            Optional<Precision> precision,
+
             @Property(
-                            value = "The time when the user stops sharing; null for never.",
-                            example = "2027-03-01T00:00:00.000000000Z")
-                    Optional<Long> expiresAtNanos) {}
+                    value = "The time when the user stops sharing; null for never.",
+                    example = "2027-03-01T00:00:00.000000000Z")
+            Optional<Long> expiresAtNanos) {}
 
     /** Reads a user's profile. */
     record FindUser(UserId id) implements Question<Friends> {
         @Override
         public Finding<Friends> ask(Friends committed, Moment now) {
-            return new Finding.Found<>(
-                    committed
-                            .user(id)
-                            .map(Answer::done)
-                            .orElseGet(() -> Answer.rejected(FriendsRejection.USER_NOT_FOUND)));
+            return new Finding.Found<>(committed
+                    .user(id)
+                    .map(Answer::done)
+                    .orElseGet(() -> Answer.rejected(FriendsRejection.USER_NOT_FOUND)));
         }
     }
 
     /** Reads one friendship of a user. */
-    record FindFriend(UserId user, @Property(value = "The friend.", example = "u2") String friendId)
-            implements Question<Friends> {
+    record FindFriend(
+            UserId user,
+            @Property(value = "The friend.", example = "u2") String friendId) implements Question<Friends> {
         @Override
         public Finding<Friends> ask(Friends committed, Moment now) {
-            return new Finding.Found<>(
-                    committed
-                            .graph()
-                            .find(user.key(), new UserId(user.tenant(), friendId).key())
-                            .map(shown -> Answer.done(ListFriends.document(user, shown, friendId)))
-                            .orElseGet(() -> Answer.rejected(FriendsRejection.NOT_FRIENDS)));
+            return new Finding.Found<>(committed
+                    .graph()
+                    .find(user.key(), new UserId(user.tenant(), friendId).key())
+                    .map(shown -> Answer.done(ListFriends.document(user, shown, friendId)))
+                    .orElseGet(() -> Answer.rejected(FriendsRejection.NOT_FRIENDS)));
         }
     }
 
@@ -111,10 +110,7 @@ final class FriendsEndpoints {
                 new Verb.Submit<>(
                         PROFILE,
                         List.of(Answer.Success.DONE, Answer.Success.CREATED),
-                        request ->
-                                Read.good(
-                                        new Verb.Intent<>(
-                                                route(request), new PutUser(profile(request))))));
+                        request -> Read.good(new Verb.Intent<>(route(request), new PutUser(profile(request))))));
     }
 
     private static UserProfile profile(Request request) {
@@ -135,15 +131,11 @@ final class FriendsEndpoints {
                 Optional.empty(),
                 new Verb.Ask<>(
                         PROFILE,
-                        request ->
-                                Read.good(
-                                        new Verb.Inquiry<>(
-                                                route(request), new FindUser(user(request))))));
+                        request -> Read.good(new Verb.Inquiry<>(route(request), new FindUser(user(request))))));
     }
 
     private static Endpoint<Friends> befriend() {
-        RecordRequest<FriendRequest> form =
-                RecordRequest.of(FriendRequest.class, Endpoint.Method.PUT, FRIEND);
+        RecordRequest<FriendRequest> form = RecordRequest.of(FriendRequest.class, Endpoint.Method.PUT, FRIEND);
         return new Endpoint<>(
                 403,
                 Endpoint.Method.PUT,
@@ -158,29 +150,19 @@ final class FriendsEndpoints {
                         request -> {
                             FriendRequest read = form.read(request);
                             return pair(read.tenant(), read.userId(), read.friendId())
-                                    .then(
-                                            pair ->
-                                                    Read.good(
-                                                            befriend(
-                                                                    pair,
-                                                                    read,
-                                                                    request,
-                                                                    !form.names(
-                                                                            request,
-                                                                            "expires_at"))));
+                                    .then(pair -> Read.good(
+                                            befriend(pair, read, request, !form.names(request, "expires_at"))));
                         }));
     }
 
-    private static Verb.Intent<Friends> befriend(
-            Pair pair, FriendRequest read, Request request, boolean keepsEnd) {
+    private static Verb.Intent<Friends> befriend(Pair pair, FriendRequest read, Request request, boolean keepsEnd) {
         boolean isByFirst = read.userId().equals(pair.first());
         long endNanos = read.expiresAtNanos().orElse(Long.MAX_VALUE);
         Befriend wish = new Befriend(pair, isByFirst, read.precision(), endNanos);
         // A key speaks for both users; a token is in the hands of one of them.
         boolean isByKey = request.principal().kind() != Principal.Kind.TOKEN;
         return new Verb.Intent<>(
-                pair.toFirst(),
-                isByKey && !request.writes(3) ? wish : new Share(wish, keepsEnd, isByKey));
+                pair.toFirst(), isByKey && !request.writes(3) ? wish : new Share(wish, keepsEnd, isByKey));
     }
 
     private static Endpoint<Friends> unfriend() {
@@ -194,13 +176,10 @@ final class FriendsEndpoints {
                 "Ends a friendship",
                 List.of(user, friend),
                 Optional.empty(),
-                new Verb.Submit<>(
-                        Result.of(Result.Member.of(user), Result.Member.of(friend)),
-                        request -> {
-                            String by = request.get(user);
-                            return pair(request.tenant(), by, request.get(friend))
-                                    .then(pair -> Read.good(unfriend(pair, by)));
-                        }));
+                new Verb.Submit<>(Result.of(Result.Member.of(user), Result.Member.of(friend)), request -> {
+                    String by = request.get(user);
+                    return pair(request.tenant(), by, request.get(friend)).then(pair -> Read.good(unfriend(pair, by)));
+                }));
     }
 
     private static Verb.Intent<Friends> unfriend(Pair pair, String by) {
@@ -208,41 +187,28 @@ final class FriendsEndpoints {
     }
 
     private static Endpoint<Friends> listFriends() {
-        return RecordEndpoint.get(
-                        410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
+        return RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
                 .asks(ListFriends.class, ListFriends.Page.class);
     }
 
     private static Endpoint<Friends> deleteUser() {
-        return Preconditions.withIfMatch(
-                RecordEndpoint.delete(
-                                411,
-                                USER,
-                                Endpoint.Scope.WRITE,
-                                "Deletes a user's profile, friendships and locations")
-                        .runs(
-                                UserId.class,
-                                RecordEndpoint.result(UserDeletion.Deleted.class),
-                                Answer.Success.DONE,
-                                (user, request) ->
-                                        Read.good(
-                                                new UserDeletion(
-                                                        user,
-                                                        request.find(Preconditions.IF_MATCH)))));
+        return Preconditions.withIfMatch(RecordEndpoint.delete(
+                        411, USER, Endpoint.Scope.WRITE, "Deletes a user's profile, friendships and locations")
+                .runs(
+                        UserId.class,
+                        RecordEndpoint.result(UserDeletion.Deleted.class),
+                        Answer.Success.DONE,
+                        (user, request) -> Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Friends> findFriend() {
-        return RecordEndpoint.get(
-                        412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
+        return RecordEndpoint.get(412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
                 .asks(FindFriend.class, FriendDocument.class);
     }
 
     private static Read<Pair> pair(int tenant, String user, String friend) {
         return user.equals(friend)
-                ? Read.bad(
-                        SAME_USER,
-                        FriendsFields.FRIEND_ID.name(),
-                        "user_id and friend_id must be different users")
+                ? Read.bad(SAME_USER, FriendsFields.FRIEND_ID.name(), "user_id and friend_id must be different users")
                 : Read.good(Pair.of(tenant, user, friend));
     }
 }

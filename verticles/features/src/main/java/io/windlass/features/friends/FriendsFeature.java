@@ -109,9 +109,7 @@ public final class FriendsFeature implements Feature<Friends> {
 
     @Override
     public List<Rejection> rejections() {
-        return Stream.<Rejection>concat(
-                        Stream.of(FriendsRejection.values()),
-                        Stream.of(Preconditions.Refusal.values()))
+        return Stream.<Rejection>concat(Stream.of(FriendsRejection.values()), Stream.of(Preconditions.Refusal.values()))
                 .toList();
     }
 
@@ -124,16 +122,10 @@ public final class FriendsFeature implements Feature<Friends> {
     public List<Command<Friends>> due(Friends committed, long nowNanos) {
         List<Command<Friends>> due = new ArrayList<>();
         committed.due(nowNanos, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
-        committed
-                .dueOnOneSide(nowNanos, DUE_MAX)
-                .forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
+        committed.dueOnOneSide(nowNanos, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
         committed.deletedAfter(0, DUE_MAX).stream()
                 .filter(user -> user.atNanos() <= nowNanos - rules.inactiveNanos())
-                .forEach(
-                        user ->
-                                due.add(
-                                        new UserDeletion.ForgetDeletion(
-                                                user.id(), user.sequence())));
+                .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
         return due;
     }
 
@@ -141,19 +133,16 @@ public final class FriendsFeature implements Feature<Friends> {
     @Override
     public List<Errand<Friends>> errands(Friends committed) {
         return committed.toTell(TOLD_MAX).stream()
-                .map(
-                        friendship -> {
-                            Pair pair = committed.pair(friendship);
-                            CopyFriendship copy = CopyFriendship.of(friendship, pair);
-                            Expiries.Sides sides = committed.sides(pair);
-                            return new Errand<Friends>(
-                                    pair.toSecond(),
-                                    sides.equals(Expiries.Sides.NONE)
-                                            ? copy
-                                            : new Expiry.CopyExpiries(copy, sides),
-                                    pair.toFirst(),
-                                    new ConfirmFriendship(pair, friendship.decidedNanos()));
-                        })
+                .map(friendship -> {
+                    Pair pair = committed.pair(friendship);
+                    CopyFriendship copy = CopyFriendship.of(friendship, pair);
+                    Expiries.Sides sides = committed.sides(pair);
+                    return new Errand<Friends>(
+                            pair.toSecond(),
+                            sides.equals(Expiries.Sides.NONE) ? copy : new Expiry.CopyExpiries(copy, sides),
+                            pair.toFirst(),
+                            new ConfirmFriendship(pair, friendship.decidedNanos()));
+                })
                 .toList();
     }
 

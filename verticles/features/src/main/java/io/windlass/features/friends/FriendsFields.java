@@ -31,15 +31,12 @@ final class FriendsFields {
     static final Field<String> USER = Field.body("user", NAME, "u1");
     static final Field<Long> MILES =
             Field.optionalQuery("miles", new Scaled(MILES_PLACES, 0, MILES_MAX).inQuery(), "5");
-    static final Field<List<LocationReport>> LOCATIONS =
-            Field.body(
-                    "locations",
-                    FieldTypes.list(LocationReport.TYPE, REPORTS_MAX),
-                    "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
-    static final Field<Long> FROM =
-            Field.optionalQuery("from", new MomentType(), "2026-11-22T09:00:00Z");
-    static final Field<Long> TO =
-            Field.optionalQuery("to", new MomentType(), "2026-11-23T09:00:00Z");
+    static final Field<List<LocationReport>> LOCATIONS = Field.body(
+            "locations",
+            FieldTypes.list(LocationReport.TYPE, REPORTS_MAX),
+            "[{\"user\":\"u1\",\"latitude\":37.5,\"longitude\":127.1}]");
+    static final Field<Long> FROM = Field.optionalQuery("from", new MomentType(), "2026-11-22T09:00:00Z");
+    static final Field<Long> TO = Field.optionalQuery("to", new MomentType(), "2026-11-23T09:00:00Z");
 
     private FriendsFields() {}
 

@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** The OpenAPI descriptions of the request and response fields of nearby friends. */
 final class FriendsGlossary {
-    static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    static final Glossary GLOSSARY = Glossary.of("""
                     accepted: The number of locations accepted.
                     accuracy_m: The accuracy of the position in metres.
                     coordinates: The longitude and latitude in degrees.

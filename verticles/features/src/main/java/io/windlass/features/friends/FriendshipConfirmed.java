@@ -13,9 +13,7 @@ record FriendshipConfirmed(ConfirmFriendship cause) implements FriendsEvent {
     public void evolve(Friends state, Moment moment) {
         Friendship before = state.friendship(cause.pair()).orElseThrow();
         boolean isFriendship = before.state().isFriendship();
-        state.put(
-                before.with(isFriendship ? Friendship.State.TOLD : Friendship.State.ENDED),
-                cause.pair());
+        state.put(before.with(isFriendship ? Friendship.State.TOLD : Friendship.State.ENDED), cause.pair());
     }
 
     @Override

@@ -23,18 +23,19 @@ import java.util.Optional;
  */
 record ListUsers(
         @Tenant int tenant,
-        @Property(value = "The start of the ids.", example = "u") Optional<String> prefix,
+
+        @Property(value = "The start of the ids.", example = "u")
+        Optional<String> prefix,
+
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
         implements Survey<List<UserProfile>> {
     static Endpoint<Friends> endpoint(Result profile) {
         String path = "/v1/users";
-        RecordRequest<ListUsers> form =
-                RecordRequest.of(ListUsers.class, Endpoint.Method.GET, path);
-        Result page =
-                Result.of(
-                        Result.Member.of("users", Shapes.list(profile)),
-                        Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
+        RecordRequest<ListUsers> form = RecordRequest.of(ListUsers.class, Endpoint.Method.GET, path);
+        Result page = Result.of(
+                Result.Member.of("users", Shapes.list(profile)),
+                Result.Member.of("next_cursor", Shapes.text("u1")).orNull());
         return new Endpoint<>(
                 413,
                 Endpoint.Method.GET,
@@ -49,14 +50,11 @@ record ListUsers(
     @Override
     public List<UserProfile> part(Cut cut, Moment moment) {
         return Pages.first(
-                all ->
-                        UserProfile.ROWS.forEach(
-                                cut,
-                                user -> {
-                                    if (user.id().tenant() == tenant) {
-                                        all.accept(user);
-                                    }
-                                }),
+                all -> UserProfile.ROWS.forEach(cut, user -> {
+                    if (user.id().tenant() == tenant) {
+                        all.accept(user);
+                    }
+                }),
                 ListUsers::id,
                 prefix,
                 cursor,
@@ -66,14 +64,11 @@ record ListUsers(
     @Override
     public Answer join(List<List<UserProfile>> parts) {
         List<UserProfile> all = Pages.joined(parts, ListUsers::id);
-        return Answer.done(
-                out -> {
-                    out.list("users", all.stream().limit(limit).toList());
-                    Pages.next(all, limit, ListUsers::id)
-                            .ifPresentOrElse(
-                                    next -> out.text("next_cursor", next),
-                                    () -> out.absent("next_cursor"));
-                });
+        return Answer.done(out -> {
+            out.list("users", all.stream().limit(limit).toList());
+            Pages.next(all, limit, ListUsers::id)
+                    .ifPresentOrElse(next -> out.text("next_cursor", next), () -> out.absent("next_cursor"));
+        });
     }
 
     private static String id(UserProfile one) {

@@ -20,8 +20,7 @@ final class Listeners {
     /** Adds or replaces a client's subscription. */
     void put(Listener listener) {
         Listener before =
-                byDesk.computeIfAbsent(listener.desk(), desk -> new HashMap<>())
-                        .put(listener.client(), listener);
+                byDesk.computeIfAbsent(listener.desk(), desk -> new HashMap<>()).put(listener.client(), listener);
         if (before != null) {
             removeOfUser(before);
         }

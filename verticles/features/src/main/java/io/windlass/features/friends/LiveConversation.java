@@ -18,29 +18,24 @@ import java.util.Optional;
  *
  * @param mayReport whether the client has the right to write, which a location needs
  */
-record LiveConversation(LiveDesk desk, LiveSession session, boolean mayReport)
-        implements Conversation {
+record LiveConversation(LiveDesk desk, LiveSession session, boolean mayReport) implements Conversation {
     private static final String OP = "op";
 
     @Override
     public Optional<Malformed> hear(Map<String, Object> members, long nowNanos) {
         Object op = members.remove(OP);
         if ("location".equals(op) && !mayReport) {
-            return Optional.of(
-                    new Malformed(
-                            Malformed.FORBIDDEN,
-                            OP,
-                            "a location needs the scope write: ask for a token with user, or"
-                                    + " with scope=read+write"));
+            return Optional.of(new Malformed(
+                    Malformed.FORBIDDEN,
+                    OP,
+                    "a location needs the scope write: ask for a token with user, or" + " with scope=read+write"));
         }
         if ("location".equals(op)) {
             return located(LocationReport.OWN.read("message", members), nowNanos);
         }
         return "radius".equals(op)
                 ? widened(members)
-                : Optional.of(
-                        new Malformed(
-                                FieldType.INVALID_FIELD, OP, "op must be location or radius"));
+                : Optional.of(new Malformed(FieldType.INVALID_FIELD, OP, "op must be location or radius"));
     }
 
     @Override
@@ -58,8 +53,7 @@ record LiveConversation(LiveDesk desk, LiveSession session, boolean mayReport)
             return Optional.of(bad.why());
         }
         LocationReport report = ((Read.Good<LocationReport>) read).value();
-        desk.moved(
-                session, report.sighting(session.user().name(), nowNanos), report.accuracyMetres());
+        desk.moved(session, report.sighting(session.user().name(), nowNanos), report.accuracyMetres());
         return Optional.empty();
     }
 
@@ -67,9 +61,7 @@ record LiveConversation(LiveDesk desk, LiveSession session, boolean mayReport)
         Field<Long> miles = FriendsFields.MILES;
         Object raw = members.get(miles.name());
         Read<Long> read =
-                raw == null
-                        ? Read.bad(miles.missingCode(), miles.name(), "miles is required")
-                        : miles.read(raw);
+                raw == null ? Read.bad(miles.missingCode(), miles.name(), "miles is required") : miles.read(raw);
         if (read instanceof Read.Bad<Long> bad) {
             return Optional.of(bad.why());
         }

@@ -76,19 +76,13 @@ final class LiveDesk implements SignalDesk {
     /** Opens a session that follows a user's friends within {@code radiusMetres}. */
     LiveSession open(int tenant, String name, double radiusMetres, LiveClient client) {
         LiveSession.User user = user(tenant, name);
-        LiveSession session =
-                sessions.add(number -> new LiveSession(number, user, radiusMetres, client));
+        LiveSession session = sessions.add(number -> new LiveSession(number, user, radiusMetres, client));
         join(session, user.home());
         return session;
     }
 
     /** Looks up a user's nearby friends once and passes the result to {@code onAnswer}. */
-    void ask(
-            int tenant,
-            String name,
-            double radiusMetres,
-            long nowNanos,
-            Consumer<Answer> onAnswer) {
+    void ask(int tenant, String name, double radiusMetres, long nowNanos, Consumer<Answer> onAnswer) {
         NearbyQuestion question = new NearbyQuestion(nowNanos + ANSWER_NANOS, onAnswer);
         questions.put(open(tenant, name, radiusMetres, question), question);
     }
@@ -154,37 +148,20 @@ final class LiveDesk implements SignalDesk {
     public void changed(int partition, long nowNanos) {
         // Before the joins, whose answers would lack the friends that have no connection.
         Set<Map.Entry<Integer, Sighting>> repeated = new HashSet<>();
-        sessions.forEach(
-                session -> {
-                    int tenant = session.user().tenant();
-                    session.friendsIn(partition)
-                            .filter(friend -> repeated.add(Map.entry(tenant, friend)))
-                            .forEach(
-                                    friend ->
-                                            tell(
-                                                    Signal.REPEATED,
-                                                    0,
-                                                    user(tenant, friend.user()),
-                                                    friend,
-                                                    0));
-                });
-        sessions.forEach(
-                session -> {
-                    if (session.isKnownTo(partition)) {
-                        join(session, partition);
-                    }
-                    if (session.user().home() == partition) {
-                        session.self()
-                                .ifPresent(
-                                        self ->
-                                                tell(
-                                                        Signal.REPEATED,
-                                                        session.number(),
-                                                        session.user(),
-                                                        self,
-                                                        0));
-                    }
-                });
+        sessions.forEach(session -> {
+            int tenant = session.user().tenant();
+            session.friendsIn(partition)
+                    .filter(friend -> repeated.add(Map.entry(tenant, friend)))
+                    .forEach(friend -> tell(Signal.REPEATED, 0, user(tenant, friend.user()), friend, 0));
+        });
+        sessions.forEach(session -> {
+            if (session.isKnownTo(partition)) {
+                join(session, partition);
+            }
+            if (session.user().home() == partition) {
+                session.self().ifPresent(self -> tell(Signal.REPEATED, session.number(), session.user(), self, 0));
+            }
+        });
     }
 
     @Override
@@ -222,10 +199,9 @@ final class LiveDesk implements SignalDesk {
             queue(session);
         }
         waiting.clear();
-        List<LiveSession> answered =
-                questions.keySet().stream()
-                        .filter(session -> questions.get(session).isOver(nowNanos))
-                        .toList();
+        List<LiveSession> answered = questions.keySet().stream()
+                .filter(session -> questions.get(session).isOver(nowNanos))
+                .toList();
         answered.forEach(this::close);
         questions.keySet().removeAll(answered);
     }
@@ -262,8 +238,7 @@ final class LiveDesk implements SignalDesk {
             Sighting sighting = Sighting.read(signals);
             if (session != null) {
                 names.add(sighting.user());
-                session.seen(
-                        partition, sighting, new SharedMessage(new FriendMessages.Moved(sighting)));
+                session.seen(partition, sighting, new SharedMessage(new FriendMessages.Moved(sighting)));
                 check(session, sighting.timeNanos());
             }
         }
@@ -297,8 +272,7 @@ final class LiveDesk implements SignalDesk {
         session.reach().ifPresent(reach -> reach.write(sink));
     }
 
-    private void tell(
-            int kind, int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
+    private void tell(int kind, int client, LiveSession.User user, Sighting sighting, int accuracyMetres) {
         Sink sink = out.to(user.home()).u8(kind).u32(client).u128(user.key());
         sink.u32(user.tenant());
         sighting.write(sink);

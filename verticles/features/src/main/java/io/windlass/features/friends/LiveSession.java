@@ -314,7 +314,8 @@ final class LiveSession {
 
     /** Drops a friend who is gone or outside the subscribed area. Not needed for nearby friends. */
     private void forgetIfGone(NearFriend friend) {
-        boolean isOutside = reach.isPresent() && !reach.get().has(friend.sighting().place());
+        boolean isOutside =
+                reach.isPresent() && !reach.get().has(friend.sighting().place());
         if (friend.isGone() || isOutside) {
             friends.remove(friend.name());
         }

@@ -28,15 +28,13 @@ final class LocationEndpoints {
     private static final long USUAL_MILES = 5_000;
 
     private static final Result.Member OP = Result.Member.of("op", Shapes.text("moved"));
-    private static final List<Result.Member> FRIEND =
-            List.of(
-                    Result.Member.of("user", Shapes.text("u2")),
-                    Result.Member.of("latitude", number(-90, 90, "37.5")),
-                    Result.Member.of("longitude", number(-180, 180, "127.1")),
-                    Result.Member.of("updated_at", Shapes.time()),
-                    Result.Member.of(FriendMessages.DISTANCE, number(0, 20_100_000, "812.4")));
-    private static final Result.Member FRIENDS =
-            Result.Member.of("friends", Shapes.list(new Result(FRIEND)));
+    private static final List<Result.Member> FRIEND = List.of(
+            Result.Member.of("user", Shapes.text("u2")),
+            Result.Member.of("latitude", number(-90, 90, "37.5")),
+            Result.Member.of("longitude", number(-180, 180, "127.1")),
+            Result.Member.of("updated_at", Shapes.time()),
+            Result.Member.of(FriendMessages.DISTANCE, number(0, 20_100_000, "812.4")));
+    private static final Result.Member FRIENDS = Result.Member.of("friends", Shapes.list(new Result(FRIEND)));
 
     /** The page size of the history; enough for a day at typical update rates. */
     private static final int POINTS_MAX = 10_000;
@@ -62,12 +60,10 @@ final class LocationEndpoints {
     private static Endpoint<Friends> live() {
         List<Result.Member> moved = new ArrayList<>(List.of(OP));
         moved.addAll(FRIEND);
-        Result left =
-                Result.of(
-                        Result.Member.of("op", Shapes.text("left")),
-                        Result.Member.of("user", Shapes.text("u2")),
-                        Result.Member.of(
-                                "reason", Shapes.words(List.of("far", "inactive", "ghost"))));
+        Result left = Result.of(
+                Result.Member.of("op", Shapes.text("left")),
+                Result.Member.of("user", Shapes.text("u2")),
+                Result.Member.of("reason", Shapes.words(List.of("far", "inactive", "ghost"))));
         return new Endpoint<>(
                 405,
                 Endpoint.Method.GET,
@@ -107,21 +103,15 @@ final class LocationEndpoints {
                         List.of(FriendsFields.LOCATIONS),
                         Optional.empty(),
                         new Verb.AtDesk<>(
-                                Result.of(Result.Member.of("accepted", Shapes.whole(0, 1))),
-                                LocationEndpoints::report))
+                                Result.of(Result.Member.of("accepted", Shapes.whole(0, 1))), LocationEndpoints::report))
                 .withBody(REPORTS_BYTES_MAX);
     }
 
-    private static void report(
-            SignalDesk desk, Request request, long nowNanos, Consumer<Answer> onAnswer) {
+    private static void report(SignalDesk desk, Request request, long nowNanos, Consumer<Answer> onAnswer) {
         List<LocationReport> reports = request.get(FriendsFields.LOCATIONS);
         for (LocationReport report : reports) {
             String user = report.user().orElseThrow();
-            ((LiveDesk) desk)
-                    .moved(
-                            request.tenant(),
-                            report.sighting(user, nowNanos),
-                            report.accuracyMetres());
+            ((LiveDesk) desk).moved(request.tenant(), report.sighting(user, nowNanos), report.accuracyMetres());
         }
         onAnswer.accept(Answer.done(out -> out.number("accepted", reports.size())));
     }
@@ -137,17 +127,14 @@ final class LocationEndpoints {
                 Optional.empty(),
                 new Verb.Ask<>(
                         LocationHistory.RESULT,
-                        request ->
-                                Read.good(
-                                        new Verb.Inquiry<>(
-                                                route(request),
-                                                new LocationHistory(
-                                                        user(request),
-                                                        request.find(FriendsFields.FROM).orElse(0L),
-                                                        request.find(FriendsFields.TO)
-                                                                .orElse(Long.MAX_VALUE),
-                                                        POINTS_MAX,
-                                                        trails)))));
+                        request -> Read.good(new Verb.Inquiry<>(
+                                route(request),
+                                new LocationHistory(
+                                        user(request),
+                                        request.find(FriendsFields.FROM).orElse(0L),
+                                        request.find(FriendsFields.TO).orElse(Long.MAX_VALUE),
+                                        POINTS_MAX,
+                                        trails)))));
     }
 
     private static Endpoint<Friends> erase() {
@@ -162,11 +149,7 @@ final class LocationEndpoints {
                 Optional.empty(),
                 new Verb.Submit<>(
                         Result.of(Result.Member.of(user)),
-                        request ->
-                                Read.good(
-                                        new Verb.Intent<>(
-                                                route(request),
-                                                new EraseLocations(user(request))))));
+                        request -> Read.good(new Verb.Intent<>(route(request), new EraseLocations(user(request))))));
     }
 
     private static UserId user(Request request) {
@@ -189,13 +172,7 @@ final class LocationEndpoints {
                 Optional.empty(),
                 new Verb.AtDesk<>(
                         Result.of(FRIENDS),
-                        (desk, request, nowNanos, onAnswer) ->
-                                ((LiveDesk) desk)
-                                        .ask(
-                                                request.tenant(),
-                                                request.get(user),
-                                                metres(request),
-                                                nowNanos,
-                                                onAnswer)));
+                        (desk, request, nowNanos, onAnswer) -> ((LiveDesk) desk)
+                                .ask(request.tenant(), request.get(user), metres(request), nowNanos, onAnswer)));
     }
 }

@@ -26,23 +26,18 @@ import java.util.Optional;
  */
 record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Trails trails)
         implements Question<Friends> {
-    static final Result RESULT =
-            new Result(
-                    List.of(
-                            Result.Member.of("type", Shapes.text("FeatureCollection")),
-                            Result.Member.of("features", Shapes.list(point())),
-                            Result.Member.of("next_from", Shapes.time()).orNull()),
-                    "application/geo+json");
+    static final Result RESULT = new Result(
+            List.of(
+                    Result.Member.of("type", Shapes.text("FeatureCollection")),
+                    Result.Member.of("features", Shapes.list(point())),
+                    Result.Member.of("next_from", Shapes.time()).orNull()),
+            "application/geo+json");
 
-    private static final Answer MOVING =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "the location history is on its way to a new replica: try again");
+    private static final Answer MOVING = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND, "the location history is on its way to a new replica: try again");
 
     private static final Answer UNREADABLE =
-            new Unavailable(
-                    Unavailable.Reason.FAILED,
-                    "the location history cannot be read: see the node's log");
+            new Unavailable(Unavailable.Reason.FAILED, "the location history cannot be read: see the node's log");
 
     @Override
     public Finding<Friends> ask(Friends committed, Moment now) {
@@ -50,30 +45,17 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
         if (store.isEmpty()) {
             return new Finding.Found<>(MOVING);
         }
-        return new Finding.Later<>(
-                onAnswer ->
-                        store.get()
-                                .read(
-                                        id.key(),
-                                        fromNanos,
-                                        toNanos,
-                                        countMax + 1,
-                                        steps -> onAnswer.accept(answer(steps))));
+        return new Finding.Later<>(onAnswer ->
+                store.get().read(id.key(), fromNanos, toNanos, countMax + 1, steps -> onAnswer.accept(answer(steps))));
     }
 
     private static Result point() {
-        Result geometry =
-                Result.of(
-                        Result.Member.of("type", Shapes.text("Point")),
-                        Result.Member.of(
-                                "coordinates",
-                                new Result.Value(
-                                        FieldTypes.list(new Scaled(7, -180, 180), 2),
-                                        "[127.1,37.5]")));
+        Result geometry = Result.of(
+                Result.Member.of("type", Shapes.text("Point")),
+                Result.Member.of(
+                        "coordinates", new Result.Value(FieldTypes.list(new Scaled(7, -180, 180), 2), "[127.1,37.5]")));
         Result properties =
-                Result.of(
-                        Result.Member.of("time", Shapes.time()),
-                        Result.Member.of("accuracy_m", Shapes.whole(0, 12)));
+                Result.of(Result.Member.of("time", Shapes.time()), Result.Member.of("accuracy_m", Shapes.whole(0, 12)));
         return Result.of(
                 Result.Member.of("type", Shapes.text("Feature")),
                 Result.Member.of("geometry", new Result.One(geometry)),
@@ -104,7 +86,8 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
                 return steps.size();
             }
             int end = countMax;
-            while (end > 0 && steps.get(end - 1).timeNanos() == steps.get(countMax).timeNanos()) {
+            while (end > 0
+                    && steps.get(end - 1).timeNanos() == steps.get(countMax).timeNanos()) {
                 end--;
             }
             return end == 0 ? countMax : end;
@@ -118,22 +101,15 @@ record LocationHistory(UserId id, long fromNanos, long toNanos, int countMax, Tr
         public void write(DocumentWriter out) {
             Coordinates place = Coordinates.ofPacked(step.place());
             out.text("type", "Feature");
-            out.object(
-                    "geometry",
-                    geometry -> {
-                        geometry.text("type", "Point");
-                        List<Long> both =
-                                List.of(
-                                        (long) place.longitudeUnits(),
-                                        (long) place.latitudeUnits());
-                        geometry.decimals("coordinates", both, PLACES);
-                    });
-            out.object(
-                    "properties",
-                    properties -> {
-                        properties.text("time", Timestamps.format(step.timeNanos()));
-                        properties.number("accuracy_m", step.accuracyMetres());
-                    });
+            out.object("geometry", geometry -> {
+                geometry.text("type", "Point");
+                List<Long> both = List.of((long) place.longitudeUnits(), (long) place.latitudeUnits());
+                geometry.decimals("coordinates", both, PLACES);
+            });
+            out.object("properties", properties -> {
+                properties.text("time", Timestamps.format(step.timeNanos()));
+                properties.number("accuracy_m", step.accuracyMetres());
+            });
         }
     }
 }

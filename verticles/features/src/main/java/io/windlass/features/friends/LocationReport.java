@@ -19,18 +19,13 @@ import java.util.Optional;
  * @param timeNanos the time in epoch nanoseconds; empty for now
  * @param accuracyMetres the accuracy, or 0 if unknown
  */
-record LocationReport(
-        Optional<String> user, Coordinates place, Optional<Long> timeNanos, int accuracyMetres)
+record LocationReport(Optional<String> user, Coordinates place, Optional<Long> timeNanos, int accuracyMetres)
         implements NameHolder {
     private static final Field<String> USER = FriendsFields.USER;
-    private static final Field<Long> LATITUDE =
-            Field.body("latitude", new Scaled(7, -90, 90), "37.5");
-    private static final Field<Long> LONGITUDE =
-            Field.body("longitude", new Scaled(7, -180, 180), "127.1");
-    private static final Field<Long> TIME =
-            Field.optional("time", new MomentType(), "2026-11-22T09:00:00Z");
-    private static final Field<Long> ACCURACY =
-            Field.optional("accuracy_m", new Scaled(0, 0, 65_535), "12");
+    private static final Field<Long> LATITUDE = Field.body("latitude", new Scaled(7, -90, 90), "37.5");
+    private static final Field<Long> LONGITUDE = Field.body("longitude", new Scaled(7, -180, 180), "127.1");
+    private static final Field<Long> TIME = Field.optional("time", new MomentType(), "2026-11-22T09:00:00Z");
+    private static final Field<Long> ACCURACY = Field.optional("accuracy_m", new Scaled(0, 0, 65_535), "12");
 
     private static final List<Field<?>> FIELDS = List.of(LATITUDE, LONGITUDE, TIME, ACCURACY, USER);
 
@@ -102,11 +97,8 @@ record LocationReport(
                 out.text("type", "object");
                 out.object(
                         "properties",
-                        properties ->
-                                fields.forEach(
-                                        field ->
-                                                properties.object(
-                                                        field.name(), field.type().schema())));
+                        properties -> fields.forEach(field ->
+                                properties.object(field.name(), field.type().schema())));
                 out.texts(
                         "required",
                         fields.stream()

@@ -63,8 +63,7 @@ record MomentType() implements FieldType<Long> {
     /** The fast path for texts that pass {@link #isUsual}. */
     private static long usual(String text) {
         LocalDate day = LocalDate.of(digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10));
-        LocalTime time =
-                LocalTime.of(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19));
+        LocalTime time = LocalTime.of(digits(text, 11, 13), digits(text, 14, 16), digits(text, 17, 19));
         int nano = 0;
         for (int i = 0; i < 9; i++) {
             int at = USUAL.length() + 1 + i;

@@ -59,11 +59,10 @@ final class PositionExchange {
         if (following.isThere() && !wanted.containsKey(shown.user())) {
             names.apply(shown)
                     .map(id -> new Trails.Thing(id.key(), id.tenant(), id.userId()))
-                    .ifPresent(
-                            user -> {
-                                wanted.put(user.key(), user);
-                                following.add(user);
-                            });
+                    .ifPresent(user -> {
+                        wanted.put(user.key(), user);
+                        following.add(user);
+                    });
         }
     }
 
@@ -73,11 +72,10 @@ final class PositionExchange {
      * @param isWanted whether any client still watches a user
      */
     void turn(Predicate<Id128> isWanted, BiConsumer<Id128, Sighting> reader) {
-        following.take(
-                (user, step) -> {
-                    Coordinates place = Coordinates.ofPacked(step.place());
-                    reader.accept(user.key(), new Sighting(user.name(), place, step.timeNanos()));
-                });
+        following.take((user, step) -> {
+            Coordinates place = Coordinates.ofPacked(step.place());
+            reader.accept(user.key(), new Sighting(user.name(), place, step.timeNanos()));
+        });
         for (int looks = Math.min(LOOKS, wanted.size()); looks > 0; looks--) {
             Iterator<Trails.Thing> oldest = wanted.values().iterator();
             Trails.Thing user = oldest.next();

@@ -71,11 +71,7 @@ final class PositionView implements SignalView {
      * @param freshNanos the time to live of a location
      */
     PositionView(
-            Circles circles,
-            DeletedUser.Source deletions,
-            Trails trails,
-            PositionExchange exchange,
-            long freshNanos) {
+            Circles circles, DeletedUser.Source deletions, Trails trails, PositionExchange exchange, long freshNanos) {
         this.circles = circles;
         this.deletions = deletions;
         this.trails = trails;
@@ -102,13 +98,9 @@ final class PositionView implements SignalView {
         exchange.turn(this::isWanted, (user, sighting) -> told(user, sighting, nowNanos, out));
         changed.forEach(pair -> compare(pair, nowNanos, out));
         changed.clear();
-        deletions
-                .deletedAfter(deletedSequence, DELETIONS_PER_TURN)
-                .forEach(user -> erase(user, out));
+        deletions.deletedAfter(deletedSequence, DELETIONS_PER_TURN).forEach(user -> erase(user, out));
         unanswered.removeIf(
-                join ->
-                        !listeners.of(join.listener().user()).contains(join.listener())
-                                || answer(join, nowNanos, out));
+                join -> !listeners.of(join.listener().user()).contains(join.listener()) || answer(join, nowNanos, out));
         Iterator<Map.Entry<Id128, Sighting>> oldest = seen.entrySet().iterator();
         while (oldest.hasNext()) {
             Map.Entry<Id128, Sighting> next = oldest.next();
@@ -130,7 +122,8 @@ final class PositionView implements SignalView {
         coarseOnly.remove(user.key());
         exchange.erase(user.id());
         // The friendships that other partitions own may not have ended here yet.
-        Telling telling = new Telling(out, sink -> sink.u8(Signal.HIDDEN).text(user.id().userId()));
+        Telling telling =
+                new Telling(out, sink -> sink.u8(Signal.HIDDEN).text(user.id().userId()));
         circles.shownTo(user.key())
                 .forEach(shown -> listeners.of(shown.friend()).forEach(telling::to));
         telling.end();
@@ -174,12 +167,10 @@ final class PositionView implements SignalView {
         return sighting.timeNanos() + freshNanos > nowNanos;
     }
 
-    private void join(
-            DeskAddress desk, int client, Source signals, long nowNanos, Outbox<DeskAddress> out) {
+    private void join(DeskAddress desk, int client, Source signals, long nowNanos, Outbox<DeskAddress> out) {
         Id128 user = signals.u128();
         int round = signals.u32();
-        Optional<SubscribedArea> reach =
-                round == 0 ? Optional.empty() : Optional.of(SubscribedArea.read(signals));
+        Optional<SubscribedArea> reach = round == 0 ? Optional.empty() : Optional.of(SubscribedArea.read(signals));
         Listener listener = new Listener(desk, client, user, reach);
         listeners.put(listener);
         Sighting self = coarseOnly.contains(user) ? null : seen.get(user);
@@ -223,28 +214,21 @@ final class PositionView implements SignalView {
     /** The user's location as the friend may see it; empty if unknown, expired or hidden. */
     private Optional<Sighting> visible(Shown shown, long nowNanos) {
         Sighting sighting = seen.get(shown.user());
-        boolean isKnown =
-                shown.precision() == Precision.COARSE || !coarseOnly.contains(shown.user());
+        boolean isKnown = shown.precision() == Precision.COARSE || !coarseOnly.contains(shown.user());
         return sighting != null && isKnown && isFresh(sighting, nowNanos) && shown.isOpen(nowNanos)
                 ? Optional.of(shown.of(sighting))
                 : Optional.empty();
     }
 
     private void seen(
-            DeskAddress desk,
-            int client,
-            boolean isKept,
-            Source signals,
-            long nowNanos,
-            Outbox<DeskAddress> out) {
+            DeskAddress desk, int client, boolean isKept, Source signals, long nowNanos, Outbox<DeskAddress> out) {
         Id128 user = signals.u128();
         int tenant = signals.u32();
         Sighting sighting = Sighting.read(signals);
         int accuracyMetres = signals.u16();
         Trails.Thing thing = new Trails.Thing(user, tenant, sighting.user());
         Trails.Location step =
-                new Trails.Location(
-                        sighting.timeNanos(), sighting.place().packed(), accuracyMetres);
+                new Trails.Location(sighting.timeNanos(), sighting.place().packed(), accuracyMetres);
         if (isKept) {
             trails.add(thing, step);
         }
@@ -294,11 +278,7 @@ final class PositionView implements SignalView {
 
     /** Notifies the friends with {@code precision}; returns true if any friend has another one. */
     private boolean tell(
-            Collection<Shown> all,
-            Precision precision,
-            Move move,
-            long nowNanos,
-            Outbox<DeskAddress> out) {
+            Collection<Shown> all, Precision precision, Move move, long nowNanos, Outbox<DeskAddress> out) {
         Telling telling = new Telling(out, sink -> write(move.after(), sink));
         boolean hasOthers = false;
         for (Shown shown : all) {
@@ -348,10 +328,9 @@ final class PositionView implements SignalView {
             return;
         }
         Optional<Sighting> visible = shown.flatMap(one -> visible(one, nowNanos));
-        Telling telling =
-                visible.isPresent()
-                        ? new Telling(out, sink -> write(visible.get(), sink))
-                        : new Telling(out, sink -> sink.u8(Signal.HIDDEN).text(sighting.user()));
+        Telling telling = visible.isPresent()
+                ? new Telling(out, sink -> write(visible.get(), sink))
+                : new Telling(out, sink -> sink.u8(Signal.HIDDEN).text(sighting.user()));
         listeners.of(pair.friend()).forEach(telling::to);
         telling.end();
     }

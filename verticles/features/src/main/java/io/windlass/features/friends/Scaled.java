@@ -25,8 +25,7 @@ record Scaled(int places, int min, int max) implements FieldType<Long> {
     public Read<Long> read(String name, Object raw) {
         if (raw instanceof Number) {
             BigDecimal number = new BigDecimal(raw.toString());
-            if (number.compareTo(BigDecimal.valueOf(min)) >= 0
-                    && number.compareTo(BigDecimal.valueOf(max)) <= 0) {
+            if (number.compareTo(BigDecimal.valueOf(min)) >= 0 && number.compareTo(BigDecimal.valueOf(max)) <= 0) {
                 BigDecimal rounded = number.setScale(places, RoundingMode.HALF_EVEN);
                 return Read.good(rounded.unscaledValue().longValueExact());
             }

@@ -31,22 +31,17 @@ record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements Friend
                 state.friendship(wish.pair()).filter(one -> one.state().isFriendship());
         Expiries.Sides before = state.sides(wish.pair());
         Expiries.Sides after = keepsEnd ? before : withEnd(before, known);
-        long endNanos =
-                after.last().or(() -> known.map(Friendship::endNanos)).orElse(wish.endNanos());
+        long endNanos = after.last().or(() -> known.map(Friendship::endNanos)).orElse(wish.endNanos());
         Befriend whole = new Befriend(wish.pair(), wish.isByFirst(), wish.precision(), endNanos);
         Outcome<Friends> plain = whole.decide(state, moment);
-        if (!(plain instanceof Outcome.Logged<Friends>)
-                && (known.isEmpty() || after.equals(before))) {
+        if (!(plain instanceof Outcome.Logged<Friends>) && (known.isEmpty() || after.equals(before))) {
             return plain;
         }
-        Event<Friends> event =
-                known.isEmpty() && !isByKey
-                        ? new Invited(this)
-                        : new Befriended(whole, whole.shown(state, moment), known.isEmpty());
+        Event<Friends> event = known.isEmpty() && !isByKey
+                ? new Invited(this)
+                : new Befriended(whole, whole.shown(state, moment), known.isEmpty());
         return new Outcome.Logged<>(
-                after.equals(before)
-                        ? List.of(event)
-                        : List.of(new Expiry.ExpirySet(this, after), event));
+                after.equals(before) ? List.of(event) : List.of(new Expiry.ExpirySet(this, after), event));
     }
 
     private Expiries.Sides withEnd(Expiries.Sides before, Optional<Friendship> known) {

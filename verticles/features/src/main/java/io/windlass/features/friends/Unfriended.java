@@ -21,11 +21,10 @@ record Unfriended(Unfriend cause) implements FriendsEvent {
 
     @Override
     public Answer answer(Friends state, Moment moment) {
-        return Answer.done(
-                out -> {
-                    Pair pair = cause.pair();
-                    out.text("user_id", cause.isByFirst() ? pair.first() : pair.second());
-                    out.text("friend_id", cause.isByFirst() ? pair.second() : pair.first());
-                });
+        return Answer.done(out -> {
+            Pair pair = cause.pair();
+            out.text("user_id", cause.isByFirst() ? pair.first() : pair.second());
+            out.text("friend_id", cause.isByFirst() ? pair.second() : pair.first());
+        });
     }
 }

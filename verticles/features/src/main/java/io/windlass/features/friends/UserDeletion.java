@@ -30,8 +30,8 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
     private static final int STEP = 200;
 
     /** The answer. */
-    record Deleted(@Property(value = "The user.", example = "u1") String userId)
-            implements RecordDocument {}
+    record Deleted(
+            @Property(value = "The user.", example = "u1") String userId) implements RecordDocument {}
 
     @Override
     public Step<Friends> begin(int partitions) {
@@ -41,13 +41,9 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
         List<Boolean> holds = new ArrayList<>();
         return new Ask<>(
                 Map.of(user.home(partitions), new HasTag(user, tags.get()).into(holds::add)),
-                Plan.ifAccepted(
-                        () ->
-                                holds.contains(false)
-                                        ? new Done<>(
-                                                Answer.rejected(
-                                                        Preconditions.Refusal.PRECONDITION_FAILED))
-                                        : unfriend(0, partitions)));
+                Plan.ifAccepted(() -> holds.contains(false)
+                        ? new Done<>(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED))
+                        : unfriend(0, partitions)));
     }
 
     private record HasTag(UserId user, String tags) implements RowLookup<Friends, Boolean> {
@@ -64,15 +60,12 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
         List<String> friends = new ArrayList<>();
         return new Ask<>(
                 Map.of(partition, new FindOwned(user).into(friends::addAll)),
-                Plan.ifAccepted(
-                        () ->
-                                friends.isEmpty()
-                                        ? unfriend(partition + 1, partitions)
-                                        : new Submit<>(
-                                                partition,
-                                                new UnfriendAll(user, List.copyOf(friends)),
-                                                Plan.ifAccepted(
-                                                        () -> unfriend(partition, partitions)))));
+                Plan.ifAccepted(() -> friends.isEmpty()
+                        ? unfriend(partition + 1, partitions)
+                        : new Submit<>(
+                                partition,
+                                new UnfriendAll(user, List.copyOf(friends)),
+                                Plan.ifAccepted(() -> unfriend(partition, partitions)))));
     }
 
     /** Finds some of the user's friends whose friendships this partition owns. */
@@ -81,11 +74,7 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
         public List<String> read(Friends committed, Moment now) {
             return committed.graph().shownTo(user.key()).stream()
                     .map(committed::friendId)
-                    .filter(
-                            friend ->
-                                    isOwned(
-                                            committed,
-                                            Pair.of(user.tenant(), user.userId(), friend)))
+                    .filter(friend -> isOwned(committed, Pair.of(user.tenant(), user.userId(), friend)))
                     .limit(STEP)
                     .toList();
         }
@@ -107,21 +96,14 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
-            List<Event<Friends>> events =
-                    friends.stream()
-                            .distinct()
-                            .map(friend -> Pair.of(user.tenant(), user.userId(), friend))
-                            .filter(pair -> isOwned(state, pair))
-                            .<Event<Friends>>map(
-                                    pair ->
-                                            new Unfriended(
-                                                    new Unfriend(
-                                                            pair,
-                                                            pair.first().equals(user.userId()))))
-                            .toList();
-            return events.isEmpty()
-                    ? Outcome.answered(FriendsEvent.NOTHING)
-                    : new Outcome.Logged<>(events);
+            List<Event<Friends>> events = friends.stream()
+                    .distinct()
+                    .map(friend -> Pair.of(user.tenant(), user.userId(), friend))
+                    .filter(pair -> isOwned(state, pair))
+                    .<Event<Friends>>map(pair ->
+                            new Unfriended(new Unfriend(pair, pair.first().equals(user.userId()))))
+                    .toList();
+            return events.isEmpty() ? Outcome.answered(FriendsEvent.NOTHING) : new Outcome.Logged<>(events);
         }
     }
 
@@ -166,7 +148,9 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
-            return state.deleted(user.key()).filter(one -> one.sequence() == sequence).isPresent()
+            return state.deleted(user.key())
+                            .filter(one -> one.sequence() == sequence)
+                            .isPresent()
                     ? Outcome.logged(new DeletionForgotten(this))
                     : Outcome.answered(FriendsEvent.NOTHING);
         }

@@ -37,25 +37,18 @@ import java.util.stream.Stream;
 /** Hotels and their reservations. */
 public final class HotelFeature implements ChannelFeature<Hotels> {
 
-    private static final List<MessageType<Command<Hotels>>> OWN =
-            MessageTypes.<Command<Hotels>>of(HotelCommand.class);
+    private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(HotelCommand.class);
 
-    private static final List<MessageType<Command<Hotels>>> COMMANDS =
-            Stream.concat(
-                            OWN.stream(),
-                            Stream.concat(
-                                    Stream.of(
-                                            Hotels.CHANNELS.<Hotels>command(),
-                                            CatalogueEndpoints.CONDITIONS.command(OWN)),
-                                    Hotels.ARCHIVE.<Hotels>commands().stream()))
-                    .toList();
-    private static final List<MessageType<Event<Hotels>>> EVENTS =
-            Stream.concat(
-                            MessageTypes.<Event<Hotels>>of(HotelEvent.class).stream(),
-                            Stream.concat(
-                                    Stream.of(Hotels.CHANNELS.<Hotels>event()),
-                                    Hotels.ARCHIVE.<Hotels>events().stream()))
-                    .toList();
+    private static final List<MessageType<Command<Hotels>>> COMMANDS = Stream.concat(
+                    OWN.stream(),
+                    Stream.concat(
+                            Stream.of(Hotels.CHANNELS.<Hotels>command(), CatalogueEndpoints.CONDITIONS.command(OWN)),
+                            Hotels.ARCHIVE.<Hotels>commands().stream()))
+            .toList();
+    private static final List<MessageType<Event<Hotels>>> EVENTS = Stream.concat(
+                    MessageTypes.<Event<Hotels>>of(HotelEvent.class).stream(),
+                    Stream.concat(Stream.of(Hotels.CHANNELS.<Hotels>event()), Hotels.ARCHIVE.<Hotels>events().stream()))
+            .toList();
 
     private final PaymentSettings payments;
     private final int kept;

@@ -35,8 +35,7 @@ final class Keys {
      * @param changes counts the changes of keys and of the secret
      */
     record Head(int zero, long changes, String secret, long secretSinceNanos) {
-        static final RecordTable<Integer, Head> ROWS =
-                RecordTable.of("key-ring", Integer.class, Head.class);
+        static final RecordTable<Integer, Head> ROWS = RecordTable.of("key-ring", Integer.class, Head.class);
     }
 
     /**
@@ -45,8 +44,7 @@ final class Keys {
      * @param lastAction the sequence of its newest action in the audit trail; 0 if there is none
      */
     record Tally(long tenant, int keys, long lastAction) {
-        static final RecordTable<Long, Tally> ROWS =
-                RecordTable.of("key-tallies", Long.class, Tally.class);
+        static final RecordTable<Long, Tally> ROWS = RecordTable.of("key-tallies", Long.class, Tally.class);
     }
 
     Keys(TableSource source) {

@@ -96,18 +96,19 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
     record RecordAction(
             int tenant,
             String keyId,
-            @Property(value = "", max = RecordAction.CHARS_MAX) String action,
-            int status)
-            implements KeysCommand {
+
+            @Property(value = "", max = RecordAction.CHARS_MAX)
+            String action,
+
+            int status) implements KeysCommand {
         static final int CHARS_MAX = 1_000;
 
         @Override
         public Outcome<Keys> decide(Keys state, Moment moment) {
-            return Outcome.logged(
-                    new KeysEvent.ActionRecorded(
-                            this,
-                            state.tally(Keys.EVERY_TENANT).lastAction(),
-                            state.tally(Integer.toUnsignedLong(tenant)).lastAction()));
+            return Outcome.logged(new KeysEvent.ActionRecorded(
+                    this,
+                    state.tally(Keys.EVERY_TENANT).lastAction(),
+                    state.tally(Integer.toUnsignedLong(tenant)).lastAction()));
         }
     }
 }

@@ -24,45 +24,40 @@ final class KeysEndpoints {
     private static final String ALL = "/v1/keys";
     private static final String ONE = ALL + "/{key_id}";
     private static final Result SHOWN = RecordEndpoint.result(StoredKey.Shown.class);
-    private static final String OPEN_NODE =
-            "the node still serves requests without a key: add a key to http.keys";
+    private static final String OPEN_NODE = "the node still serves requests without a key: add a key to http.keys";
 
     private KeysEndpoints() {}
 
     /** Names a key. */
-    record Id(@Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46") String keyId) {}
+    record Id(
+            @Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46")
+            String keyId) {}
 
     /** A request to let a key expire. */
     record Expiry(
             Id key,
-            @Property(
-                            value = "The end of the key; by default at once.",
-                            example = "2029-01-01T00:00:00Z")
-                    Optional<Long> expiresAtNanos) {}
+
+            @Property(value = "The end of the key; by default at once.", example = "2029-01-01T00:00:00Z")
+            Optional<Long> expiresAtNanos) {}
 
     /** The members that only the answer to a new key has. */
     record Secret(
+            @Property(value = "The key with its secret, shown only here.", example = "windlass_5f1c0a9e3b7d2c46_secret")
+            String key,
+
             @Property(
-                            value = "The key with its secret, shown only here.",
-                            example = "windlass_5f1c0a9e3b7d2c46_secret")
-                    String key,
-            @Property(
-                            value = "Present if the node requires no key.",
-                            example = "add a key to http.keys",
-                            max = 200,
-                            omitted = true)
-                    Optional<String> warning)
+                    value = "Present if the node requires no key.",
+                    example = "add a key to http.keys",
+                    max = 200,
+                    omitted = true)
+            Optional<String> warning)
             implements RecordDocument {}
 
     static List<Endpoint<Keys>> all(Supplier<KeysFeature.Drawn> keys) {
         List<Result.Member> created = new ArrayList<>(SHOWN.members());
         created.addAll(RecordEndpoint.result(Secret.class).members());
         return List.of(
-                RecordEndpoint.post(
-                                1_201,
-                                ALL,
-                                Scope.WRITE,
-                                "Creates an API key and returns its secret")
+                RecordEndpoint.post(1_201, ALL, Scope.WRITE, "Creates an API key and returns its secret")
                         .runs(
                                 NewKey.class,
                                 new Result(created),
@@ -74,10 +69,7 @@ final class KeysEndpoints {
                                 ListKeys.Page.class,
                                 (paging, request) -> new ListKeys(visible(request), paging)),
                 RecordEndpoint.get(1_203, ONE, Scope.READ, "Reads an API key")
-                        .asks(
-                                Id.class,
-                                StoredKey.Shown.class,
-                                (id, request) -> show(id.keyId(), visible(request))),
+                        .asks(Id.class, StoredKey.Shown.class, (id, request) -> show(id.keyId(), visible(request))),
                 expire(),
                 delete(),
                 RecordEndpoint.get(
@@ -92,21 +84,18 @@ final class KeysEndpoints {
     }
 
     private static Endpoint<Keys> expire() {
-        return RecordEndpoint.post(
-                        1_204, ONE + "/expire", Scope.WRITE, "Lets an API key expire earlier")
+        return RecordEndpoint.post(1_204, ONE + "/expire", Scope.WRITE, "Lets an API key expire earlier")
                 .runs(
                         Expiry.class,
                         SHOWN,
                         Success.DONE,
-                        (expiry, request) ->
-                                Read.good(
-                                        KeysPlans.end(
-                                                expiry.key().keyId(),
-                                                request.principal(),
-                                                new KeysCommand.ExpireKey(
-                                                        expiry.key().keyId(),
-                                                        visible(request),
-                                                        expiry.expiresAtNanos().orElse(0L)))));
+                        (expiry, request) -> Read.good(KeysPlans.end(
+                                expiry.key().keyId(),
+                                request.principal(),
+                                new KeysCommand.ExpireKey(
+                                        expiry.key().keyId(),
+                                        visible(request),
+                                        expiry.expiresAtNanos().orElse(0L)))));
     }
 
     private static Endpoint<Keys> delete() {
@@ -115,13 +104,10 @@ final class KeysEndpoints {
                         Id.class,
                         RecordEndpoint.result(KeysEvent.Removed.class),
                         Success.DONE,
-                        (id, request) ->
-                                Read.good(
-                                        KeysPlans.end(
-                                                id.keyId(),
-                                                request.principal(),
-                                                new KeysCommand.RemoveKey(
-                                                        id.keyId(), visible(request)))));
+                        (id, request) -> Read.good(KeysPlans.end(
+                                id.keyId(),
+                                request.principal(),
+                                new KeysCommand.RemoveKey(id.keyId(), visible(request)))));
     }
 
     private static long visible(Request request) {
@@ -130,39 +116,24 @@ final class KeysEndpoints {
 
     private static Question<Keys> show(String keyId, long visible) {
         return (committed, now) ->
-                Finding.found(
-                        committed.find(keyId, visible).map(StoredKey::shown),
-                        KeysRejection.KEY_NOT_FOUND);
+                Finding.found(committed.find(keyId, visible).map(StoredKey::shown), KeysRejection.KEY_NOT_FOUND);
     }
 
     private static Read<Plan<Keys>> create(NewKey wish, Principal maker, KeysFeature.Drawn drawn) {
-        Secret secret =
-                new Secret(
-                        drawn.text(),
-                        Optional.of(OPEN_NODE)
-                                .filter(any -> maker.kind() == Principal.Kind.ANONYMOUS));
+        Secret secret = new Secret(
+                drawn.text(), Optional.of(OPEN_NODE).filter(any -> maker.kind() == Principal.Kind.ANONYMOUS));
         return wish.row(maker, drawn)
-                .then(
-                        row ->
-                                Read.good(
-                                        partitions ->
-                                                Plan.after(
-                                                        KeysPlans.change(
-                                                                        new KeysCommand.CreateKey(
-                                                                                row))
-                                                                .begin(partitions),
-                                                        answer ->
-                                                                new Plan.Done<>(
-                                                                        with(secret, answer)))));
+                .then(row -> Read.good(partitions -> Plan.after(
+                        KeysPlans.change(new KeysCommand.CreateKey(row)).begin(partitions),
+                        answer -> new Plan.Done<>(with(secret, answer)))));
     }
 
     private static Answer with(Secret secret, Answer answer) {
         return answer instanceof Answer.Accepted key
-                ? Answer.created(
-                        out -> {
-                            key.document().write(out);
-                            secret.write(out);
-                        })
+                ? Answer.created(out -> {
+                    key.document().write(out);
+                    secret.write(out);
+                })
                 : answer;
     }
 }

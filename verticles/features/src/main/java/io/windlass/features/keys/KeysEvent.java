@@ -60,7 +60,9 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
 
     /** The answer to a removal. */
     record Removed(
-            @Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46") String keyId,
+            @Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46")
+            String keyId,
+
             @Property("Always true.") boolean removed)
             implements RecordDocument {}
 
@@ -85,8 +87,7 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
      * @param previousOfTenant the same among the actions of its tenant
      */
     @Message(value = 0x0B85, format = 3)
-    record ActionRecorded(KeysCommand.RecordAction cause, long previous, long previousOfTenant)
-            implements KeysEvent {
+    record ActionRecorded(KeysCommand.RecordAction cause, long previous, long previousOfTenant) implements KeysEvent {
         @Override
         public void evolve(Keys state, Moment moment) {
             state.recorded(Keys.EVERY_TENANT, moment.sequence());

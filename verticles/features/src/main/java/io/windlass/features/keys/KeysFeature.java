@@ -108,16 +108,9 @@ public final class KeysFeature implements Feature<Keys> {
 
     /** The plan that adds an action of {@code caller} to the audit trail. */
     public Plan<Keys> recording(Principal caller, String action, int status) {
-        int length =
-                Math.min(
-                        action.codePointCount(0, action.length()),
-                        KeysCommand.RecordAction.CHARS_MAX / 2);
-        KeysCommand command =
-                new KeysCommand.RecordAction(
-                        caller.tenant(),
-                        caller.keyId(),
-                        action.substring(0, action.offsetByCodePoints(0, length)),
-                        status);
+        int length = Math.min(action.codePointCount(0, action.length()), KeysCommand.RecordAction.CHARS_MAX / 2);
+        KeysCommand command = new KeysCommand.RecordAction(
+                caller.tenant(), caller.keyId(), action.substring(0, action.offsetByCodePoints(0, length)), status);
         return KeysPlans.change(command);
     }
 }

@@ -13,42 +13,31 @@ import io.windlass.kernel.query.Question;
 /** The plans that change keys. */
 final class KeysPlans {
     private static final Answer STRONGER_KEY =
-            new Malformed(
-                    Malformed.FORBIDDEN,
-                    "key_id",
-                    "ending a key needs all of its grants, or keys:operate");
+            new Malformed(Malformed.FORBIDDEN, "key_id", "ending a key needs all of its grants, or keys:operate");
 
     private KeysPlans() {}
 
     /** Submits {@code command} if the caller may end the key. The grants of a key never change. */
     static Plan<Keys> end(String keyId, Principal caller, KeysCommand command) {
-        Question<Keys> allowed =
-                (committed, now) ->
-                        new Finding.Found<>(
-                                committed.find(keyId, Keys.visibleTo(caller)).stream()
-                                                .allMatch(key -> key.mayBeEndedBy(caller))
-                                        ? KeysEvent.NOTHING
-                                        : STRONGER_KEY);
-        return partitions ->
-                new Plan.Query<>(
-                        new Verb.Inquiry<>(Route.lowest(Principal.OWNER), allowed),
-                        answer ->
-                                answer instanceof Answer.Accepted
-                                        ? change(command).begin(partitions)
-                                        : new Plan.Done<>(answer));
+        Question<Keys> allowed = (committed, now) -> new Finding.Found<>(
+                committed.find(keyId, Keys.visibleTo(caller)).stream().allMatch(key -> key.mayBeEndedBy(caller))
+                        ? KeysEvent.NOTHING
+                        : STRONGER_KEY);
+        return partitions -> new Plan.Query<>(
+                new Verb.Inquiry<>(Route.lowest(Principal.OWNER), allowed),
+                answer -> answer instanceof Answer.Accepted
+                        ? change(command).begin(partitions)
+                        : new Plan.Done<>(answer));
     }
 
     /** Submits a command, and answers once this node's own ports know its result. */
     static Plan<Keys> change(KeysCommand command) {
         Route route = Route.lowest(Principal.OWNER);
-        Verb.Inquiry<Keys> caughtUp =
-                new Verb.Inquiry<>(route, new Lookup.NoRows<Keys>().asQuestion());
-        return partitions ->
-                new Plan.Execute<>(
-                        new Verb.Intent<>(route, command),
-                        answer ->
-                                answer instanceof Answer.Accepted
-                                        ? new Plan.Query<>(caughtUp, any -> new Plan.Done<>(answer))
-                                        : new Plan.Done<>(answer));
+        Verb.Inquiry<Keys> caughtUp = new Verb.Inquiry<>(route, new Lookup.NoRows<Keys>().asQuestion());
+        return partitions -> new Plan.Execute<>(
+                new Verb.Intent<>(route, command),
+                answer -> answer instanceof Answer.Accepted
+                        ? new Plan.Query<>(caughtUp, any -> new Plan.Done<>(answer))
+                        : new Plan.Done<>(answer));
     }
 }

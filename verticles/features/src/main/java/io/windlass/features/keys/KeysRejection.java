@@ -4,8 +4,7 @@ import io.windlass.kernel.answer.Rejection;
 
 /** Reasons to refuse, in order of precedence. */
 enum KeysRejection implements Rejection {
-    KEY_NOT_FOUND(
-            2_901, 404, "The log has no key with this id; keys of the settings are not listed"),
+    KEY_NOT_FOUND(2_901, 404, "The log has no key with this id; keys of the settings are not listed"),
     KEY_EXISTS(2_902, 409, "The id that was drawn belongs to another key: send the request again"),
     EXPIRY_IN_THE_PAST(2_903, 422, "expires_at is in the past"),
     EXPIRY_EXTENDED(2_904, 422, "A key cannot be made to last longer: make a new one"),

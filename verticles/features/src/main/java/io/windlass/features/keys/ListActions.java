@@ -22,52 +22,59 @@ record ListActions(long visible, Paging paging) implements Question<Keys> {
     /** The parameters of the request. The cursor is the sequence of the page's first action. */
     record Paging(
             @Property(
-                            value = "The maximum number of actions.",
-                            example = "100",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "100")
-                    int limit,
+                    value = "The maximum number of actions.",
+                    example = "100",
+                    min = 1,
+                    max = 1_000,
+                    defaultValue = "100")
+            int limit,
+
             @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "17",
-                            max = 18,
-                            pattern = "^[1-9][0-9]{0,17}$")
-                    Optional<String> cursor) {}
+                    value = "The next_cursor of the previous page.",
+                    example = "17",
+                    max = 18,
+                    pattern = "^[1-9][0-9]{0,17}$")
+            Optional<String> cursor) {}
 
     /** An action as clients see it. */
     record Action(
+            @Property(value = "The time of the action.", name = "time", example = "2027-01-01T09:00:00Z")
+            long timeAtNanos,
+
+            @Property(value = "The key that was used.", example = "5f1c0a9e3b7d2c46")
+            String keyId,
+
+            @Property(value = "The tenant of that key.", example = "0")
+            long tenant,
+
             @Property(
-                            value = "The time of the action.",
-                            name = "time",
-                            example = "2027-01-01T09:00:00Z")
-                    long timeAtNanos,
-            @Property(value = "The key that was used.", example = "5f1c0a9e3b7d2c46") String keyId,
-            @Property(value = "The tenant of that key.", example = "0") long tenant,
-            @Property(
-                            value = "The method, the path and the object made; or a Kafka request.",
-                            example = "POST /v1/accounts/alice/freeze",
-                            max = KeysCommand.RecordAction.CHARS_MAX)
-                    String action,
-            @Property(value = "The status of the answer, as in HTTP.", example = "200") int status)
+                    value = "The method, the path and the object made; or a Kafka request.",
+                    example = "POST /v1/accounts/alice/freeze",
+                    max = KeysCommand.RecordAction.CHARS_MAX)
+            String action,
+
+            @Property(value = "The status of the answer, as in HTTP.", example = "200")
+            int status)
             implements RecordDocument {}
 
     /** The answer. */
     record Page(
-            @Property(value = "The actions, newest first.", max = 1_000) List<Action> actions,
+            @Property(value = "The actions, newest first.", max = 1_000)
+            List<Action> actions,
+
             @Property(value = "The cursor of the next page; null on the last page.", example = "17")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
     public Finding<Keys> ask(Keys committed, Moment now) {
-        long first =
-                paging.cursor().map(Long::parseLong).orElse(committed.tally(visible).lastAction());
-        return new Finding.Traced<>(
-                log -> {
-                    Answer answer = read(log, first);
-                    return state -> new Finding.Found<>(answer);
-                });
+        long first = paging.cursor()
+                .map(Long::parseLong)
+                .orElse(committed.tally(visible).lastAction());
+        return new Finding.Traced<>(log -> {
+            Answer answer = read(log, first);
+            return state -> new Finding.Found<>(answer);
+        });
     }
 
     private Answer read(LoggedEvents<Keys> log, long first) {
@@ -79,22 +86,17 @@ record ListActions(long visible, Paging paging) implements Question<Keys> {
             if (found.isEmpty()
                     || !(found.get().event() instanceof KeysEvent.ActionRecorded event)
                     || !Keys.isVisible(event.cause().tenant(), visible)) {
-                return new Malformed(
-                        FieldType.INVALID_FIELD,
-                        "cursor",
-                        "cursor is not from a page of this list");
+                return new Malformed(FieldType.INVALID_FIELD, "cursor", "cursor is not from a page of this list");
             }
             KeysCommand.RecordAction action = event.cause();
-            actions.add(
-                    new Action(
-                            found.get().moment().timeNanos(),
-                            action.keyId(),
-                            Integer.toUnsignedLong(action.tenant()),
-                            action.action(),
-                            action.status()));
+            actions.add(new Action(
+                    found.get().moment().timeNanos(),
+                    action.keyId(),
+                    Integer.toUnsignedLong(action.tenant()),
+                    action.action(),
+                    action.status()));
             next = visible == Keys.EVERY_TENANT ? event.previous() : event.previousOfTenant();
         }
-        return Answer.done(
-                new Page(actions, next == 0 ? Optional.empty() : Optional.of(Long.toString(next))));
+        return Answer.done(new Page(actions, next == 0 ? Optional.empty() : Optional.of(Long.toString(next))));
     }
 }

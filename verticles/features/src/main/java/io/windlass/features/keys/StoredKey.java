@@ -27,27 +27,33 @@ record StoredKey(
         long expiresAtNanos,
         String createdBy,
         long createdAtNanos) {
-    static final RecordTable<String, StoredKey> ROWS =
-            RecordTable.of("api-keys", String.class, StoredKey.class);
+    static final RecordTable<String, StoredKey> ROWS = RecordTable.of("api-keys", String.class, StoredKey.class);
 
     /** The expiry of a key that has none. */
     static final long NEVER = Long.MAX_VALUE;
 
     /** A key as clients see it. */
     record Shown(
-            @Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46") String keyId,
-            @Property(value = "The name of the key.", example = "grafana") String name,
-            @Property(value = "The tenant of the key.", example = "0") long tenant,
+            @Property(value = "The id of the key.", example = "5f1c0a9e3b7d2c46")
+            String keyId,
+
+            @Property(value = "The name of the key.", example = "grafana")
+            String name,
+
+            @Property(value = "The tenant of the key.", example = "0")
+            long tenant,
+
             @Property(value = "The rights of the key.", example = "metrics:read")
-                    List<String> grants,
-            @Property(
-                            value = "The end of the key; null for never.",
-                            example = "2030-01-01T00:00:00Z")
-                    Optional<Long> expiresAtNanos,
+            List<String> grants,
+
+            @Property(value = "The end of the key; null for never.", example = "2030-01-01T00:00:00Z")
+            Optional<Long> expiresAtNanos,
+
             @Property(value = "The time when it was made.", example = "2027-01-01T09:00:00Z")
-                    long createdAtNanos,
+            long createdAtNanos,
+
             @Property(value = "The key that made it.", example = "0d4b8e2a6c1f3975")
-                    Optional<String> createdBy)
+            Optional<String> createdBy)
             implements RecordDocument {}
 
     Shown shown() {
@@ -62,8 +68,7 @@ record StoredKey(
     }
 
     StoredKey with(long newExpiresAtNanos, long newCreatedAtNanos) {
-        return new StoredKey(
-                keyId, tenant, name, grants, hash, newExpiresAtNanos, createdBy, newCreatedAtNanos);
+        return new StoredKey(keyId, tenant, name, grants, hash, newExpiresAtNanos, createdBy, newCreatedAtNanos);
     }
 
     boolean mayBeEndedBy(Principal caller) {
@@ -79,16 +84,8 @@ record StoredKey(
                 known.add(good.value());
             }
         }
-        long millis =
-                expiresAtNanos == NEVER ? Principal.NEVER : expiresAtNanos / Keys.NANOS_PER_MILLI;
+        long millis = expiresAtNanos == NEVER ? Principal.NEVER : expiresAtNanos / Keys.NANOS_PER_MILLI;
         return new KeyRing.Key(
-                new Principal(
-                        Principal.Kind.KEY,
-                        tenant,
-                        keyId,
-                        List.copyOf(known),
-                        Optional.empty(),
-                        millis),
-                hash);
+                new Principal(Principal.Kind.KEY, tenant, keyId, List.copyOf(known), Optional.empty(), millis), hash);
     }
 }

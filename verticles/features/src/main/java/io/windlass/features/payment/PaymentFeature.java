@@ -66,47 +66,45 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
-            PaymentEndpoints.CONDITIONS.commands(
-                    Stream.concat(
-                                    MessageTypes.<Command<Payments>>of(
-                                            ShopCommand.class,
-                                            RefundOrder.class,
-                                            ProviderCommand.class,
-                                            SellerCommand.class,
-                                            BookCommand.class,
-                                            StripeCommand.class,
-                                            OrderCommand.class,
-                                            RiskCommand.class,
-                                            RunCommand.class,
-                                            ModeCommand.class,
-                                            ReportCommand.class,
-                                            FaultCommand.class,
-                                            SettleTransfer.class)
-                                            .stream(),
-                                    Stream.concat(
-                                            Stream.of(Payments.CHANNELS.<Payments>command()),
-                                            Payments.ARCHIVE.<Payments>commands().stream()))
-                            .toList());
-    private static final List<MessageType<Event<Payments>>> EVENTS =
-            Stream.concat(
-                            MessageTypes.<Event<Payments>>of(
-                                    ShopEvent.class,
-                                    ProviderEvent.class,
-                                    SellerEvent.class,
-                                    BookEvent.class,
-                                    StripeEvent.class,
-                                    OrderEvent.class,
-                                    RiskEvent.class,
-                                    RunEvent.class,
-                                    ModeEvent.class,
-                                    ReportEvent.class,
-                                    FaultEvent.class,
-                                    TransferSettled.class)
+            PaymentEndpoints.CONDITIONS.commands(Stream.concat(
+                            MessageTypes.<Command<Payments>>of(
+                                    ShopCommand.class,
+                                    RefundOrder.class,
+                                    ProviderCommand.class,
+                                    SellerCommand.class,
+                                    BookCommand.class,
+                                    StripeCommand.class,
+                                    OrderCommand.class,
+                                    RiskCommand.class,
+                                    RunCommand.class,
+                                    ModeCommand.class,
+                                    ReportCommand.class,
+                                    FaultCommand.class,
+                                    SettleTransfer.class)
                                     .stream(),
                             Stream.concat(
-                                    Stream.of(Payments.CHANNELS.<Payments>event()),
-                                    Payments.ARCHIVE.<Payments>events().stream()))
-                    .toList();
+                                    Stream.of(Payments.CHANNELS.<Payments>command()),
+                                    Payments.ARCHIVE.<Payments>commands().stream()))
+                    .toList());
+    private static final List<MessageType<Event<Payments>>> EVENTS = Stream.concat(
+                    MessageTypes.<Event<Payments>>of(
+                            ShopEvent.class,
+                            ProviderEvent.class,
+                            SellerEvent.class,
+                            BookEvent.class,
+                            StripeEvent.class,
+                            OrderEvent.class,
+                            RiskEvent.class,
+                            RunEvent.class,
+                            ModeEvent.class,
+                            ReportEvent.class,
+                            FaultEvent.class,
+                            TransferSettled.class)
+                            .stream(),
+                    Stream.concat(
+                            Stream.of(Payments.CHANNELS.<Payments>event()),
+                            Payments.ARCHIVE.<Payments>events().stream()))
+            .toList();
 
     private final PaymentSettings settings;
     private final int kept;
@@ -184,10 +182,7 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     @Override
     public List<Page<Payments>> pages() {
-        return Stream.of(
-                        PaymentPages.all(settings),
-                        BookPages.all(settings),
-                        new StripePages(settings).all())
+        return Stream.of(PaymentPages.all(settings), BookPages.all(settings), new StripePages(settings).all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -204,27 +199,20 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
 
     @Override
     public List<Command<Payments>> due(Payments committed, long nowNanos) {
-        List<Command<Payments>> due =
-                new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).forgotten());
+        List<Command<Payments>> due = new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).forgotten());
         committed
                 .lookUps
                 .between(0, 0, nowNanos, DUE_MAX)
-                .forEach(
-                        one ->
-                                due.add(
-                                        new ProviderCommand.LookUp(
-                                                one.id(), one.retry().attempts())));
+                .forEach(one ->
+                        due.add(new ProviderCommand.LookUp(one.id(), one.retry().attempts())));
         committed.payoutsByTime.between(0, nowNanos, DUE_MAX).stream()
                 .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, nowNanos))
                 .forEach(one -> due.add(new SellerCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
                 .between(0, nowNanos, DUE_MAX)
-                .forEach(
-                        one ->
-                                due.add(
-                                        new SellerCommand.PostAgain(
-                                                one.id(), one.retry().attempts())));
+                .forEach(one -> due.add(
+                        new SellerCommand.PostAgain(one.id(), one.retry().attempts())));
         due.addAll(new ReconciliationSteps(committed, nowNanos).commands(settings.nightly()));
         due.addAll(FaultCommand.due(committed, nowNanos, DUE_MAX));
         due.addAll(new StripeCalls(committed, settings, nowNanos).failures());
@@ -240,20 +228,14 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
      * it.
      */
     private static boolean awaitsSandbox(Payments committed, Payout payout, long nowNanos) {
-        return committed
-                .sandboxChargesByTime
-                .between(0, nowNanos + SandboxCharge.LOOK_UP_NANOS, DUE_MAX)
-                .stream()
-                .anyMatch(
-                        charge ->
-                                charge.id().tenant() == payout.id().tenant()
-                                        && charge.sequence() < payout.sequence());
+        return committed.sandboxChargesByTime.between(0, nowNanos + SandboxCharge.LOOK_UP_NANOS, DUE_MAX).stream()
+                .anyMatch(charge ->
+                        charge.id().tenant() == payout.id().tenant() && charge.sequence() < payout.sequence());
     }
 
     @Override
     public List<Effect<Payments>> effects(Payments committed, long nowNanos) {
-        List<Effect<Payments>> effects =
-                new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).all());
+        List<Effect<Payments>> effects = new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).all());
         effects.addAll(RiskCalls.effects(committed, nowNanos));
         effects.addAll(new ReconciliationSteps(committed, nowNanos).effects());
         effects.addAll(new StripeCalls(committed, settings, nowNanos).effects());

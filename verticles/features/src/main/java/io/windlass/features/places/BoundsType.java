@@ -25,7 +25,9 @@ final class BoundsType implements FieldType<String> {
 
     @Override
     public Read<String> read(String name, Object raw) {
-        return raw instanceof String text && text.length() <= CHARS_MAX && parse(text).isPresent()
+        return raw instanceof String text
+                        && text.length() <= CHARS_MAX
+                        && parse(text).isPresent()
                 ? Read.good(text)
                 : Read.bad(INVALID_FIELD, name, name + " must be west,south,east,north in degrees");
     }
@@ -43,11 +45,9 @@ final class BoundsType implements FieldType<String> {
             return Optional.empty();
         }
         boolean isAround = edges.get(2) - edges.get(0) >= 2 * HALF;
-        return Optional.of(
-                Rectangle.of(
-                        new Coordinates((int) south, (int) (isAround ? -HALF : wrap(edges.get(0)))),
-                        new Coordinates(
-                                (int) north, (int) (isAround ? HALF : wrap(edges.get(2))))));
+        return Optional.of(Rectangle.of(
+                new Coordinates((int) south, (int) (isAround ? -HALF : wrap(edges.get(0)))),
+                new Coordinates((int) north, (int) (isAround ? HALF : wrap(edges.get(2))))));
     }
 
     private static long wrap(long longitude) {

@@ -19,61 +19,58 @@ import java.util.Optional;
  * @param hoursNumber the hash of the opening hours and time zone; 0 for none
  */
 record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
-    static final RecordTable<Id, Business> ROWS =
-            RecordTable.of("businesses", Id.class, Business.class);
+    static final RecordTable<Id, Business> ROWS = RecordTable.of("businesses", Id.class, Business.class);
 
     /** Identifies a business. */
     record Id(
             @Tenant int tenant,
-            @PartitionKey
-                    @Property(
-                            value = "The id of the business.",
-                            example = "cafe-central",
-                            code = "invalid-id")
-                    String businessId) {}
+
+            @PartitionKey @Property(value = "The id of the business.", example = "cafe-central", code = "invalid-id")
+            String businessId) {}
 
     /** The owner's description of the business. */
     record Details(
             @Property(value = "The display name.", example = "Café Central", min = 1, max = 200)
-                    String name,
+            String name,
+
+            @Property(value = "The main category, for searches; case-insensitive.", example = "cafe", min = 1, max = 64)
+            Optional<String> category,
+
             @Property(
-                            value = "The main category, for searches; case-insensitive.",
-                            example = "cafe",
-                            min = 1,
-                            max = 64)
-                    Optional<String> category,
+                    value = "Degrees north of the equator.",
+                    example = "48.2104",
+                    places = 7,
+                    min = -Coordinates.LATITUDE_MAX,
+                    max = Coordinates.LATITUDE_MAX,
+                    rounded = true)
+            long latitude,
+
             @Property(
-                            value = "Degrees north of the equator.",
-                            example = "48.2104",
-                            places = 7,
-                            min = -Coordinates.LATITUDE_MAX,
-                            max = Coordinates.LATITUDE_MAX,
-                            rounded = true)
-                    long latitude,
-            @Property(
-                            value = "Degrees east of Greenwich.",
-                            example = "16.3654",
-                            places = 7,
-                            min = -Coordinates.LONGITUDE_MAX,
-                            max = Coordinates.LONGITUDE_MAX,
-                            rounded = true)
-                    long longitude,
+                    value = "Degrees east of Greenwich.",
+                    example = "16.3654",
+                    places = 7,
+                    min = -Coordinates.LONGITUDE_MAX,
+                    max = Coordinates.LONGITUDE_MAX,
+                    rounded = true)
+            long longitude,
+
             @Property(value = "The street address.", example = "Herrengasse 14, Wien", max = 300)
-                    Optional<String> address,
+            Optional<String> address,
+
             @Property(
-                            value = "The opening hours in OpenStreetMap syntax.",
-                            example = "Mo-Sa 08:00-21:00; Su 10:00-21:00",
-                            type = OpeningHoursType.class)
-                    Optional<String> hours,
+                    value = "The opening hours in OpenStreetMap syntax.",
+                    example = "Mo-Sa 08:00-21:00; Su 10:00-21:00",
+                    type = OpeningHoursType.class)
+            Optional<String> hours,
+
             @Property(
-                            value = "The time zone of the hours; by default that of the place.",
-                            example = "Europe/Vienna",
-                            type = TimeZoneType.class)
-                    Optional<String> timeZone) {
+                    value = "The time zone of the hours; by default that of the place.",
+                    example = "Europe/Vienna",
+                    type = TimeZoneType.class)
+            Optional<String> timeZone) {
 
         Details withCategory(String main) {
-            return new Details(
-                    name, Optional.of(main), latitude, longitude, address, hours, timeZone);
+            return new Details(name, Optional.of(main), latitude, longitude, address, hours, timeZone);
         }
 
         Coordinates place() {
@@ -92,7 +89,8 @@ record Business(Id id, Details details, long categoryNumber, long hoursNumber) {
 
     /** Hashes a category, ignoring case and surrounding space; returns 0 for none. */
     static long categoryNumber(Optional<String> category) {
-        return category.map(words -> number(words.strip().toLowerCase(Locale.ROOT))).orElse(0L);
+        return category.map(words -> number(words.strip().toLowerCase(Locale.ROOT)))
+                .orElse(0L);
     }
 
     /**

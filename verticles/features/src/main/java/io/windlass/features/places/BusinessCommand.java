@@ -62,8 +62,7 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
             Optional<Listing> before = state.find(id);
             return before.isPresent() && before.get().equals(listing())
                     ? Outcome.answered(Answer.done(before.get()))
-                    : Outcome.logged(
-                            new BusinessEvent.BusinessWithProfilePut(this, before.isEmpty()));
+                    : Outcome.logged(new BusinessEvent.BusinessWithProfilePut(this, before.isEmpty()));
         }
 
         Listing listing() {

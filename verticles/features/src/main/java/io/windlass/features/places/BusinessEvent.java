@@ -60,6 +60,5 @@ sealed interface BusinessEvent extends RecordEvent<Businesses> {
     }
 
     /** The response to a removal. */
-    record Removed(Business.Id id, @Property("Always true.") boolean removed)
-            implements RecordDocument {}
+    record Removed(Business.Id id, @Property("Always true.") boolean removed) implements RecordDocument {}
 }

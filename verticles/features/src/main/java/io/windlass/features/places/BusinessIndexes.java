@@ -42,9 +42,7 @@ final class BusinessIndexes {
      */
     record Filter(Area area, boolean isOpen, long timeNanos, List<String> nameParts) {}
 
-    BusinessIndexes(
-            Records<Business.Id, Business> rows,
-            Records<FurtherCategory.Key, FurtherCategory> categories) {
+    BusinessIndexes(Records<Business.Id, Business> rows, Records<FurtherCategory.Key, FurtherCategory> categories) {
         this.rows = rows;
         this.categories = categories;
         rows.follow(new RowFollower());
@@ -182,8 +180,7 @@ final class BusinessIndexes {
                 return true;
             }
             return (filter.nameParts.isEmpty() || hasName(member))
-                    && (!filter.isOpen
-                            || opening(member, filter.timeNanos, effort) == Opening.OPEN);
+                    && (!filter.isOpen || opening(member, filter.timeNanos, effort) == Opening.OPEN);
         }
 
         private boolean hasName(int member) {

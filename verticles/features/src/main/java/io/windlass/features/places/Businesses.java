@@ -52,9 +52,7 @@ final class Businesses {
     }
 
     private Optional<Profile> profile(Business.Id id) {
-        return profiles.count() == 0
-                ? Optional.empty()
-                : profiles.find(id).map(Profile.Row::profile);
+        return profiles.count() == 0 ? Optional.empty() : profiles.find(id).map(Profile.Row::profile);
     }
 
     private void removeProfile(Business.Id id) {

@@ -32,10 +32,7 @@ record Cursor(double haversine, String businessId) {
             }
             double haversine = Double.longBitsToDouble(new Source(bytes).u64());
             int length = bytes.length - Long.BYTES;
-            return Optional.of(
-                            new Cursor(
-                                    haversine,
-                                    new String(bytes, Long.BYTES, length, StandardCharsets.UTF_8)))
+            return Optional.of(new Cursor(haversine, new String(bytes, Long.BYTES, length, StandardCharsets.UTF_8)))
                     .filter(cursor -> cursor.haversine >= 0 && cursor.haversine <= 1);
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();

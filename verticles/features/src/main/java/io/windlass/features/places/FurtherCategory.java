@@ -24,13 +24,11 @@ record FurtherCategory(Key key, long place, long hoursNumber, boolean hasZone) {
                 .map(category -> Business.categoryNumber(Optional.of(category)))
                 .distinct()
                 .filter(number -> number != business.categoryNumber())
-                .map(
-                        number ->
-                                new FurtherCategory(
-                                        new Key(business.id(), number),
-                                        business.details().place().packed(),
-                                        business.hoursNumber(),
-                                        business.details().timeZone().isPresent()))
+                .map(number -> new FurtherCategory(
+                        new Key(business.id(), number),
+                        business.details().place().packed(),
+                        business.hoursNumber(),
+                        business.details().timeZone().isPresent()))
                 .toList();
     }
 }

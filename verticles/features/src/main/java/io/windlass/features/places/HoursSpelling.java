@@ -17,10 +17,9 @@ final class HoursSpelling {
     private static final Pattern WHOLE_DAY = Pattern.compile("(?i)(open )?24 hours");
 
     private static final Pattern WEEKDAY =
-            Pattern.compile(
-                    "(?i)(?<![a-z])(mo(n|nd|nday)?|tu(e|es|esday)?|we(d|dnesday)?"
-                            + "|th(u|ur|urs|ursday)?|fr(i|iday)?|sa(t|turday)?|su(n|nday)?)"
-                            + "(?![a-z])\\.?( ?:)?");
+            Pattern.compile("(?i)(?<![a-z])(mo(n|nd|nday)?|tu(e|es|esday)?|we(d|dnesday)?"
+                    + "|th(u|ur|urs|ursday)?|fr(i|iday)?|sa(t|turday)?|su(n|nday)?)"
+                    + "(?![a-z])\\.?( ?:)?");
 
     /** Captures hours, minutes and am/pm. */
     private static final String TIME = "([0-9]{1,2})(?:[:.]([0-9]{1,2}))?(?: ?([ap])\\.?m\\.?)?";

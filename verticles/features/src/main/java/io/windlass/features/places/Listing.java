@@ -12,17 +12,17 @@ record Listing(Business business, Profile profile) implements Document {
     /** The members of the answer. */
     record Shown(
             Listing listing,
-            @Property(
-                            value = "Whether searches can evaluate the hours, if there are any.",
-                            omitted = true)
-                    Optional<Boolean> hoursUnderstood)
+
+            @Property(value = "Whether searches can evaluate the hours, if there are any.", omitted = true)
+            Optional<Boolean> hoursUnderstood)
             implements RecordDocument {}
 
     @Override
     public void write(DocumentWriter out) {
         // A batch picks only the id of each answer, and must not pay for parsing.
-        Optional<String> hours =
-                out instanceof PartialWriter ? Optional.empty() : business.details().hours();
+        Optional<String> hours = out instanceof PartialWriter
+                ? Optional.empty()
+                : business.details().hours();
         new Shown(this, hours.map(text -> OpeningHours.of(text).isPresent())).write(out);
     }
 }

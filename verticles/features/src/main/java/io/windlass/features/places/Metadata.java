@@ -27,10 +27,9 @@ record Metadata(List<Entry> entries) implements Document {
         }
 
         private static Metadata of(Map<String, String> texts) {
-            return new Metadata(
-                    texts.entrySet().stream()
-                            .map(text -> new Entry(text.getKey(), text.getValue()))
-                            .toList());
+            return new Metadata(texts.entrySet().stream()
+                    .map(text -> new Entry(text.getKey(), text.getValue()))
+                    .toList());
         }
 
         @Override

@@ -26,7 +26,6 @@ record NamedBusiness(Business.Id id, Business.Details details, Profile profile) 
         }
         boolean hasMain = details.category().isPresent() || categories.isEmpty();
         return Read.good(
-                new PutBusinessWithProfile(
-                        id, hasMain ? details : details.withCategory(categories.get(0)), profile));
+                new PutBusinessWithProfile(id, hasMain ? details : details.withCategory(categories.get(0)), profile));
     }
 }

@@ -13,9 +13,7 @@ final class Names {
 
     /** Capital letters with a stroke, and ligatures, which Unicode does not decompose. */
     private static final Map<String, String> PLAIN =
-            Map.of(
-                    "Ł", "L", "Ø", "O", "Đ", "D", "Ð", "D", "Ħ", "H", "Æ", "AE", "Œ", "OE", "Þ",
-                    "TH");
+            Map.of("Ł", "L", "Ø", "O", "Đ", "D", "Ð", "D", "Ħ", "H", "Æ", "AE", "Œ", "OE", "Þ", "TH");
 
     private static final Pattern UNDECOMPOSED = Pattern.compile("[ŁØĐÐĦÆŒÞ]");
 

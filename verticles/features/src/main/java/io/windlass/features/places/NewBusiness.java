@@ -17,11 +17,13 @@ import java.util.UUID;
 /** A request to add a business, with an optional id. */
 record NewBusiness(
         @Tenant int tenant,
+
         @Property(
-                        value = "The id; by default derived from name, coordinates and address.",
-                        example = "cafe-central",
-                        code = "invalid-id")
-                Optional<String> businessId,
+                value = "The id; by default derived from name, coordinates and address.",
+                example = "cafe-central",
+                code = "invalid-id")
+        Optional<String> businessId,
+
         Business.Details details,
         Profile profile) {
     static final RecordRequest<NewBusiness> REQUEST =
@@ -38,13 +40,12 @@ record NewBusiness(
 
     /** Derives the id from the content, so that a retry creates no duplicate. */
     private String idOfContent() {
-        String all =
-                String.join(
-                        "|",
-                        details.name(),
-                        Long.toString(details.latitude()),
-                        Long.toString(details.longitude()),
-                        details.address().orElse(""));
+        String all = String.join(
+                "|",
+                details.name(),
+                Long.toString(details.latitude()),
+                Long.toString(details.longitude()),
+                details.address().orElse(""));
         Id128 hash = Hashes.sha256Of128(all.getBytes(StandardCharsets.UTF_8));
         return new UUID(hash.high(), hash.low()).toString();
     }

@@ -46,10 +46,14 @@ final class OpeningHours {
 
     /** A part of a day in which a business is not closed. */
     record Range(
-            @Property(value = "The local start time.", example = "08:00", max = 5) String from,
+            @Property(value = "The local start time.", example = "08:00", max = 5)
+            String from,
+
             @Property(value = "The local end time, up to 24:00.", example = "21:00", max = 5)
-                    String to,
-            @Property("Open, or unknown if the hours do not tell.") Opening opening) {}
+            String to,
+
+            @Property("Open, or unknown if the hours do not tell.")
+            Opening opening) {}
 
     /** Stops at the first error; collecting all of them takes ten times as long. */
     private static final class Parser extends OpeningHoursParser {
@@ -83,8 +87,7 @@ final class OpeningHours {
     private static boolean isUnderstood(Rule rule) {
         return !rule.isEmpty()
                 && RuleDays.areUnderstood(rule)
-                && (rule.getTimes() == null
-                        || rule.getTimes().stream().allMatch(OpeningHours::isRange));
+                && (rule.getTimes() == null || rule.getTimes().stream().allMatch(OpeningHours::isRange));
     }
 
     /** Points in time are for timetables. */
@@ -98,8 +101,7 @@ final class OpeningHours {
 
     /** {@code Su off} alone says nothing about the other days. */
     private static boolean isOnlyAnException(Rule rule) {
-        return meaning(rule) == Opening.CLOSED
-                && (RuleDays.areNamed(rule) || rule.getTimes() != null);
+        return meaning(rule) == Opening.CLOSED && (RuleDays.areNamed(rule) || rule.getTimes() != null);
     }
 
     /** The state at a time, as far as it is the same in all {@code zones}. */
@@ -118,12 +120,11 @@ final class OpeningHours {
         long steady = DAY * NANOS_PER_MINUTE;
         for (ZoneId zone : zones) {
             long now = LocalTime.ofInstant(time, zone).toNanoOfDay();
-            long next =
-                    changes()
-                            .mapToLong(minute -> Math.floorMod(minute, DAY) * NANOS_PER_MINUTE)
-                            .filter(change -> change > now)
-                            .min()
-                            .orElse(DAY * NANOS_PER_MINUTE);
+            long next = changes()
+                    .mapToLong(minute -> Math.floorMod(minute, DAY) * NANOS_PER_MINUTE)
+                    .filter(change -> change > now)
+                    .min()
+                    .orElse(DAY * NANOS_PER_MINUTE);
             steady = Math.min(steady, next - now);
             ZoneOffsetTransition shift = zone.getRules().nextTransition(time);
             if (shift != null && shift.getInstant().isBefore(time.plusNanos(steady))) {
@@ -139,7 +140,8 @@ final class OpeningHours {
         int from = 0;
         Opening state = at(day.atStartOfDay());
         IntStream within = changes().map(minute -> Math.floorMod(minute, DAY));
-        for (int to : IntStream.concat(within, IntStream.of(DAY)).distinct().sorted().toArray()) {
+        for (int to :
+                IntStream.concat(within, IntStream.of(DAY)).distinct().sorted().toArray()) {
             Opening next = to == DAY ? Opening.CLOSED : at(day.atStartOfDay().plusMinutes(to));
             if (next != state) {
                 if (state != Opening.CLOSED) {
@@ -160,13 +162,11 @@ final class OpeningHours {
     private IntStream changes() {
         return rules.stream()
                 .flatMap(rule -> Stream.ofNullable(rule.getTimes()).flatMap(List::stream))
-                .flatMapToInt(
-                        span ->
-                                IntStream.of(
-                                        span.getStart(),
-                                        end(span),
-                                        isBySun(span) ? SUN_END : end(span),
-                                        span.isOpenEnded() ? end(span) + OPEN_END : end(span)));
+                .flatMapToInt(span -> IntStream.of(
+                        span.getStart(),
+                        end(span),
+                        isBySun(span) ? SUN_END : end(span),
+                        span.isOpenEnded() ? end(span) + OPEN_END : end(span)));
     }
 
     private Opening at(LocalDateTime time) {
@@ -210,9 +210,7 @@ final class OpeningHours {
             return rule.getTimes() == null;
         }
         return !rule.isAdditive()
-                && (RuleDays.areNamed(rule)
-                        || index == 0
-                        || !RuleDays.areNamed(rules.get(index - 1)));
+                && (RuleDays.areNamed(rule) || index == 0 || !RuleDays.areNamed(rules.get(index - 1)));
     }
 
     /** A comment without {@code open} or {@code off} is a condition that no program can check. */

@@ -18,19 +18,15 @@ final class OpeningHoursType implements FieldType<String> {
     public Read<String> read(String name, Object raw) {
         Object text = raw;
         if (raw instanceof Map<?, ?> days) {
-            text =
-                    days.entrySet().stream()
-                            .map(day -> day.getKey() + " " + times(day.getValue()))
-                            .collect(Collectors.joining("; "));
+            text = days.entrySet().stream()
+                    .map(day -> day.getKey() + " " + times(day.getValue()))
+                    .collect(Collectors.joining("; "));
         } else if (raw instanceof List<?> rules) {
             text = rules.stream().map(String::valueOf).collect(Collectors.joining("; "));
         }
         return text instanceof String hours && hours.length() <= CHARS_MAX
                 ? Read.good(hours)
-                : Read.bad(
-                        INVALID_FIELD,
-                        name,
-                        name + " must be a text of at most " + CHARS_MAX + " characters");
+                : Read.bad(INVALID_FIELD, name, name + " must be a text of at most " + CHARS_MAX + " characters");
     }
 
     private static String times(Object raw) {

@@ -25,9 +25,7 @@ final class Openings {
      * @param hoursNumber see {@link Business}
      */
     static long key(long hoursNumber, boolean hasZone, Coordinates place) {
-        return hoursNumber == 0 || hasZone
-                ? hoursNumber
-                : hoursNumber + 1 + TimeZoneMap.WORLD.region(place);
+        return hoursNumber == 0 || hasZone ? hoursNumber : hoursNumber + 1 + TimeZoneMap.WORLD.region(place);
     }
 
     /**
@@ -73,8 +71,6 @@ final class Openings {
         }
         long minute = timeNanos - timeNanos % NANOS_PER_MINUTE;
         return new Known(
-                hours.get().at(minute, zones),
-                minute,
-                minute + hours.get().steadyNanos(minute, zones));
+                hours.get().at(minute, zones), minute, minute + hours.get().steadyNanos(minute, zones));
     }
 }

@@ -51,7 +51,9 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<Endpoint<Businesses>> endpoints() {
-        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL).flatMap(List::stream).toList();
+        return Stream.of(BusinessEndpoints.ALL, SearchEndpoints.ALL)
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override
@@ -66,9 +68,7 @@ public final class PlacesFeature implements Feature<Businesses> {
 
     @Override
     public List<? extends Rejection> rejections() {
-        return Stream.<Rejection>concat(
-                        Stream.of(PlacesRejection.values()),
-                        Stream.of(Preconditions.Refusal.values()))
+        return Stream.<Rejection>concat(Stream.of(PlacesRejection.values()), Stream.of(Preconditions.Refusal.values()))
                 .toList();
     }
 

@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** The OpenAPI descriptions of the request and response fields of places. */
 final class PlacesGlossary {
-    static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    static final Glossary GLOSSARY = Glossary.of("""
                     address: The street address.
                     business_id: The id of the business.
                     businesses: The businesses, nearest first.

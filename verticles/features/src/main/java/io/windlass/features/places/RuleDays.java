@@ -38,9 +38,7 @@ final class RuleDays {
     /** Whether {@link #include} can tell the days of the rule. */
     static boolean areUnderstood(Rule rule) {
         return rule.getDates() == null
-                || rule.getDates().stream()
-                        .allMatch(
-                                range -> range.getInterval() == 0 && isDate(range.getStartDate()));
+                || rule.getDates().stream().allMatch(range -> range.getInterval() == 0 && isDate(range.getStartDate()));
     }
 
     private static boolean isDate(DateWithOffset date) {
@@ -63,29 +61,23 @@ final class RuleDays {
     private static boolean includeWeekday(Rule rule, LocalDate day, boolean isSchoolHoliday) {
         boolean isWeekday = any(rule.getDays(), days -> include(days, day));
         List<Holiday> holidays = rule.getHolidays();
-        boolean isHoliday =
-                any(holidays, one -> isSchoolHoliday && one.getType() == Holiday.Type.SH);
+        boolean isHoliday = any(holidays, one -> isSchoolHoliday && one.getType() == Holiday.Type.SH);
         boolean isEither =
-                holidays != null
-                        && rule.getDays() != null
-                        && holidays.stream().allMatch(Holiday::getUseAsWeekDay);
+                holidays != null && rule.getDays() != null && holidays.stream().allMatch(Holiday::getUseAsWeekDay);
         return isEither ? isWeekday || isHoliday : isWeekday && isHoliday;
     }
 
     private static boolean include(YearRange years, int year) {
         int first = years.getStartYear();
         int last = years.isOpenEnded() ? year : Math.max(first, years.getEndYear());
-        return first <= year
-                && year <= last
-                && (year - first) % Math.max(1, years.getInterval()) == 0;
+        return first <= year && year <= last && (year - first) % Math.max(1, years.getInterval()) == 0;
     }
 
     private static boolean include(WeekRange weeks, LocalDate day) {
         int week = day.get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
         int first = weeks.getStartWeek();
         int last = weeks.getEndWeek() == WeekRange.UNDEFINED_WEEK ? first : weeks.getEndWeek();
-        return isInCycle(first, week, last)
-                && (week - first) % Math.max(1, weeks.getInterval()) == 0;
+        return isInCycle(first, week, last) && (week - first) % Math.max(1, weeks.getInterval()) == 0;
     }
 
     private static boolean include(WeekDayRange days, LocalDate day) {
@@ -143,19 +135,17 @@ final class RuleDays {
     }
 
     private static YearMonth month(DateWithOffset date, int year) {
-        return YearMonth.of(
-                year, date.getMonth() == null ? 1 : MONTHS.indexOf(date.getMonth()) + 1);
+        return YearMonth.of(year, date.getMonth() == null ? 1 : MONTHS.indexOf(date.getMonth()) + 1);
     }
 
     private static LocalDate date(DateWithOffset date, YearMonth month, boolean isEnd) {
         LocalDate day = plainDate(date, month, isEnd);
         if (date.getWeekDayOffset() != null) {
             DayOfWeek weekday = weekday(date.getWeekDayOffset());
-            day =
-                    day.with(
-                            date.isWeekDayOffsetPositive()
-                                    ? TemporalAdjusters.next(weekday)
-                                    : TemporalAdjusters.previous(weekday));
+            day = day.with(
+                    date.isWeekDayOffsetPositive()
+                            ? TemporalAdjusters.next(weekday)
+                            : TemporalAdjusters.previous(weekday));
         }
         return day.plusDays(date.getDayOffset());
     }

@@ -64,18 +64,14 @@ final class Search implements Verb.Gathering<Businesses> {
 
     /** The results of one partition. */
     private record Part(
-            boolean isComplete,
-            List<Candidate> nearest,
-            int total,
-            int tested,
-            List<CircleSearch.Visit> visits) {
+            boolean isComplete, List<Candidate> nearest, int total, int tested, List<CircleSearch.Visit> visits) {
         private static final Part INCOMPLETE = new Part(false, List.of(), 0, 0, List.of());
     }
 
     private record Candidate(Listing listing, Found found, Optional<Opening> opening) {
-        private static final Comparator<Candidate> NEAREST_FIRST =
-                Comparator.comparingDouble((Candidate one) -> one.found.haversine())
-                        .thenComparing(Candidate::id);
+        private static final Comparator<Candidate> NEAREST_FIRST = Comparator.comparingDouble(
+                        (Candidate one) -> one.found.haversine())
+                .thenComparing(Candidate::id);
 
         private String id() {
             return listing.business().id().businessId();
@@ -123,27 +119,21 @@ final class Search implements Verb.Gathering<Businesses> {
         public Part read(Businesses state, Moment now) {
             BusinessIndexes indexes = state.indexes();
             Effort effort = new Effort();
-            CircleSearch search =
-                    new CircleSearch(
-                            indexes.index(query.filter.area(), query.index),
-                            query.circle,
-                            query.bounds,
-                            indexes.members(query.filter, effort));
-            List<Candidate> nearest =
-                    search.nearest(new Behind(query.from, state), query.limit + 1).stream()
-                            .map(found -> candidate(found, state, effort))
-                            .toList();
+            CircleSearch search = new CircleSearch(
+                    indexes.index(query.filter.area(), query.index),
+                    query.circle,
+                    query.bounds,
+                    indexes.members(query.filter, effort));
+            List<Candidate> nearest = search.nearest(new Behind(query.from, state), query.limit + 1).stream()
+                    .map(found -> candidate(found, state, effort))
+                    .toList();
             boolean isCounted = query.form == Form.PAGE || query.form == Form.EXPLAINED;
             int total = isCounted && !effort.isExhausted() ? search.count() : 0;
             if (effort.isExhausted()) {
                 return Part.INCOMPLETE;
             }
             return new Part(
-                    true,
-                    nearest,
-                    total,
-                    search.tested(),
-                    query.form == Form.EXPLAINED ? search.visits() : List.of());
+                    true, nearest, total, search.tested(), query.form == Form.EXPLAINED ? search.visits() : List.of());
         }
 
         private Candidate candidate(Found found, Businesses state, Effort effort) {
@@ -166,44 +156,36 @@ final class Search implements Verb.Gathering<Businesses> {
                     ? Optional.empty()
                     : Optional.of(Answer.rejected(PlacesRejection.SEARCH_TOO_WIDE));
         }
-        List<Candidate> found =
-                parts.stream()
-                        .flatMap(part -> part.nearest.stream())
-                        .sorted(Candidate.NEAREST_FIRST)
-                        .toList();
+        List<Candidate> found = parts.stream()
+                .flatMap(part -> part.nearest.stream())
+                .sorted(Candidate.NEAREST_FIRST)
+                .toList();
         List<Candidate> page = found.subList(0, Math.min(query.limit, found.size()));
         List<Hit> hits = page.stream().map(Candidate::hit).toList();
         if (query.form == Form.NEAREST) {
             return Optional.of(Answer.done(new SearchResult.Nearest(hits)));
         }
-        Optional<String> next =
-                found.size() > page.size()
-                        ? Optional.of(page.get(page.size() - 1).cursor().text())
-                        : Optional.empty();
+        Optional<String> next = found.size() > page.size()
+                ? Optional.of(page.get(page.size() - 1).cursor().text())
+                : Optional.empty();
         if (query.form == Form.LIST) {
             List<Listing> all = page.stream().map(Candidate::listing).toList();
             return Optional.of(Answer.done(new SearchResult.All(all, next)));
         }
-        return Optional.of(
-                Answer.done(new SearchResult.Page(sum(part -> part.total), hits, next, explain())));
+        return Optional.of(Answer.done(new SearchResult.Page(sum(part -> part.total), hits, next, explain())));
     }
 
     private Optional<Explanation> explain() {
         if (query.form != Form.EXPLAINED) {
             return Optional.empty();
         }
-        List<Visited> cells =
-                parts.stream()
-                        .flatMap(part -> part.visits.stream())
-                        .limit(CELLS_MAX)
-                        .map(visit -> Visited.of(visit, query.index))
-                        .toList();
+        List<Visited> cells = parts.stream()
+                .flatMap(part -> part.visits.stream())
+                .limit(CELLS_MAX)
+                .map(visit -> Visited.of(visit, query.index))
+                .toList();
         return Optional.of(
-                new Explanation(
-                        query.index,
-                        sum(part -> part.tested),
-                        sum(part -> part.visits.size()),
-                        cells));
+                new Explanation(query.index, sum(part -> part.tested), sum(part -> part.visits.size()), cells));
     }
 
     private int sum(ToIntFunction<Part> number) {

@@ -21,39 +21,37 @@ import java.util.function.BiFunction;
 
 /** The search endpoints, and the list of businesses, which is a search from the south pole. */
 final class SearchEndpoints {
-    private static final Circle FROM_THE_SOUTH =
-            Circle.globe(Coordinates.ofDegrees(-Coordinates.LATITUDE_MAX, 0));
+    private static final Circle FROM_THE_SOUTH = Circle.globe(Coordinates.ofDegrees(-Coordinates.LATITUDE_MAX, 0));
 
-    static final List<Endpoint<Businesses>> ALL =
-            List.of(
-                    endpoint(
-                            507,
-                            "/v1/search/nearby",
-                            "Finds the businesses within a radius, nearest first",
-                            SearchRequest.Nearby.class,
-                            SearchResult.Page.class,
-                            SearchEndpoints::nearby),
-                    endpoint(
-                            508,
-                            "/v1/search/nearest",
-                            "Finds the k nearest businesses at any distance",
-                            SearchRequest.Nearest.class,
-                            SearchResult.Nearest.class,
-                            SearchEndpoints::nearest),
-                    endpoint(
-                            509,
-                            BusinessEndpoints.ALL_PATH,
-                            "Lists the businesses",
-                            SearchRequest.All.class,
-                            SearchResult.All.class,
-                            SearchEndpoints::all),
-                    endpoint(
-                            510,
-                            "/v1/search/within",
-                            "Finds the businesses in a rectangle, from its middle outwards",
-                            SearchRequest.Within.class,
-                            SearchResult.Page.class,
-                            SearchEndpoints::within));
+    static final List<Endpoint<Businesses>> ALL = List.of(
+            endpoint(
+                    507,
+                    "/v1/search/nearby",
+                    "Finds the businesses within a radius, nearest first",
+                    SearchRequest.Nearby.class,
+                    SearchResult.Page.class,
+                    SearchEndpoints::nearby),
+            endpoint(
+                    508,
+                    "/v1/search/nearest",
+                    "Finds the k nearest businesses at any distance",
+                    SearchRequest.Nearest.class,
+                    SearchResult.Nearest.class,
+                    SearchEndpoints::nearest),
+            endpoint(
+                    509,
+                    BusinessEndpoints.ALL_PATH,
+                    "Lists the businesses",
+                    SearchRequest.All.class,
+                    SearchResult.All.class,
+                    SearchEndpoints::all),
+            endpoint(
+                    510,
+                    "/v1/search/within",
+                    "Finds the businesses in a rectangle, from its middle outwards",
+                    SearchRequest.Within.class,
+                    SearchResult.Page.class,
+                    SearchEndpoints::within));
 
     private SearchEndpoints() {}
 
@@ -73,9 +71,7 @@ final class SearchEndpoints {
                 summary,
                 asked.fields(),
                 Optional.empty(),
-                new Verb.Ask<>(
-                        RecordEndpoint.result(answer),
-                        request -> search.apply(asked.read(request), request)));
+                new Verb.Ask<>(RecordEndpoint.result(answer), request -> search.apply(asked.read(request), request)));
     }
 
     private static Read<Search> nearby(SearchRequest.Nearby asked, Request request) {
@@ -98,49 +94,25 @@ final class SearchEndpoints {
     }
 
     private static Read<Search> all(SearchRequest.All asked, Request request) {
-        Options options =
-                new Options(
-                        asked.tenant(),
-                        asked.category(),
-                        asked.name(),
-                        false,
-                        false,
-                        IndexKind.QUADTREE);
+        Options options = new Options(asked.tenant(), asked.category(), asked.name(), false, false, IndexKind.QUADTREE);
         return search(request, options, FROM_THE_SOUTH, Rectangle.WORLD, asked.paging(), Form.LIST);
     }
 
     private static Read<Search> search(
-            Request request,
-            Options options,
-            Circle circle,
-            Rectangle bounds,
-            Paging paging,
-            Form form) {
-        Optional<Cursor> from =
-                paging.cursor().isEmpty()
-                        ? Optional.of(Cursor.START)
-                        : paging.cursor().flatMap(Cursor::of);
+            Request request, Options options, Circle circle, Rectangle bounds, Paging paging, Form form) {
+        Optional<Cursor> from = paging.cursor().isEmpty()
+                ? Optional.of(Cursor.START)
+                : paging.cursor().flatMap(Cursor::of);
         if (from.isEmpty()) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, "cursor", "cursor must be the next_cursor of a page");
+            return Read.bad(FieldType.INVALID_FIELD, "cursor", "cursor must be the next_cursor of a page");
         }
-        Filter filter =
-                new Filter(
-                        new Area(options.tenant(), Business.categoryNumber(options.category())),
-                        options.openNow(),
-                        request.timeNanos(),
-                        options.name().map(Names::parts).orElse(List.of()));
-        return Read.good(
-                new Search(
-                        new Search.Query(
-                                filter,
-                                options.index(),
-                                circle,
-                                bounds,
-                                from.get(),
-                                paging.limit(),
-                                form,
-                                options.withOpening())));
+        Filter filter = new Filter(
+                new Area(options.tenant(), Business.categoryNumber(options.category())),
+                options.openNow(),
+                request.timeNanos(),
+                options.name().map(Names::parts).orElse(List.of()));
+        return Read.good(new Search(new Search.Query(
+                filter, options.index(), circle, bounds, from.get(), paging.limit(), form, options.withOpening())));
     }
 
     private static Coordinates place(long latitude, long longitude) {

@@ -48,69 +48,61 @@ final class SearchRequest {
             @Tenant int tenant,
             @Category Optional<String> category,
             @Name Optional<String> name,
-            @Property(
-                            value = "Only businesses that are known to be open now.",
-                            defaultValue = "false")
-                    boolean openNow,
+
+            @Property(value = "Only businesses that are known to be open now.", defaultValue = "false")
+            boolean openNow,
+
             @Property(value = "Whether each result has the member opening.", defaultValue = "false")
-                    boolean withOpening,
-            @Property(value = "The index to use.", defaultValue = "quadtree") IndexKind index) {}
+            boolean withOpening,
+
+            @Property(value = "The index to use.", defaultValue = "quadtree")
+            IndexKind index) {}
 
     /** The page to return. */
     record Paging(
-            @Property(
-                            value = "The page size.",
-                            example = "20",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "100")
-                    int limit,
-            @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "PgAAAAAAAABjYWZl",
-                            max = 400)
-                    Optional<String> cursor) {}
+            @Property(value = "The page size.", example = "20", min = 1, max = 1_000, defaultValue = "100")
+            int limit,
+
+            @Property(value = "The next_cursor of the previous page.", example = "PgAAAAAAAABjYWZl", max = 400)
+            Optional<String> cursor) {}
 
     /** The businesses in a circle. */
     record Nearby(
             @Latitude long latitude,
             @Longitude long longitude,
-            @Property(
-                            value = "The radius in metres.",
-                            example = "5000",
-                            min = 1,
-                            max = 20_000,
-                            defaultValue = "5000")
-                    int radius,
+
+            @Property(value = "The radius in metres.", example = "5000", min = 1, max = 20_000, defaultValue = "5000")
+            int radius,
+
             Options options,
             Paging paging,
+
             @Property(value = "Whether to list the visited cells.", defaultValue = "false")
-                    boolean explain) {}
+            boolean explain) {}
 
     /** The {@code k} nearest businesses at any distance. */
     record Nearest(
             @Latitude long latitude,
             @Longitude long longitude,
-            @Property(
-                            value = "The number of results.",
-                            example = "10",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "10")
-                    int k,
+
+            @Property(value = "The number of results.", example = "10", min = 1, max = 1_000, defaultValue = "10")
+            int k,
+
             Options options) {}
 
     /** The businesses in a rectangle. */
     record Within(
             @Property(
-                            value = "The edges in degrees: west,south,east,north.",
-                            example = "16.3,48.1,16.4,48.3",
-                            type = BoundsType.class)
-                    String bbox,
+                    value = "The edges in degrees: west,south,east,north.",
+                    example = "16.3,48.1,16.4,48.3",
+                    type = BoundsType.class)
+            String bbox,
+
             Options options,
             Paging paging,
+
             @Property(value = "Whether to list the visited cells.", defaultValue = "false")
-                    boolean explain) {}
+            boolean explain) {}
 
     /** All businesses. */
     record All(

@@ -9,10 +9,9 @@ import io.windlass.kernel.rule.Moment;
 record ShowBusiness(Business.Id id) implements Question<Businesses> {
     @Override
     public Finding<Businesses> ask(Businesses committed, Moment now) {
-        return new Finding.Found<>(
-                committed
-                        .find(id)
-                        .map(Answer::done)
-                        .orElseGet(() -> Answer.rejected(PlacesRejection.BUSINESS_NOT_FOUND)));
+        return new Finding.Found<>(committed
+                .find(id)
+                .map(Answer::done)
+                .orElseGet(() -> Answer.rejected(PlacesRejection.BUSINESS_NOT_FOUND)));
     }
 }

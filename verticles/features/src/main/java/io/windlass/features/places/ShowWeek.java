@@ -20,23 +20,25 @@ record ShowWeek(Business.Id id) implements Question<Businesses> {
     /** The answer. */
     record Week(
             @Property("Whether the business is open now.") Opening opening,
+
             @Property("Seven days from today; empty unless the business has understood hours.")
-                    List<Day> days)
+            List<Day> days)
             implements RecordDocument {}
 
     /** A day in the business's time zone. */
     record Day(
-            @Property(value = "The local date.", example = "2027-07-05") LocalDate date,
+            @Property(value = "The local date.", example = "2027-07-05")
+            LocalDate date,
+
             @Property("The times at which the business is open, or may be.")
-                    List<OpeningHours.Range> ranges) {}
+            List<OpeningHours.Range> ranges) {}
 
     @Override
     public Finding<Businesses> ask(Businesses committed, Moment now) {
-        return new Finding.Found<>(
-                committed
-                        .find(id)
-                        .map(found -> Answer.done(week(found.business().details(), now)))
-                        .orElseGet(() -> Answer.rejected(PlacesRejection.BUSINESS_NOT_FOUND)));
+        return new Finding.Found<>(committed
+                .find(id)
+                .map(found -> Answer.done(week(found.business().details(), now)))
+                .orElseGet(() -> Answer.rejected(PlacesRejection.BUSINESS_NOT_FOUND)));
     }
 
     private static Week week(Business.Details details, Moment now) {
@@ -45,10 +47,8 @@ record ShowWeek(Business.Id id) implements Question<Businesses> {
             return new Week(Opening.UNKNOWN, List.of());
         }
         List<ZoneId> zones = Openings.zones(details);
-        LocalDate today =
-                LocalDate.ofInstant(
-                        Instant.ofEpochSecond(0, now.timeNanos()),
-                        zones.isEmpty() ? ZoneOffset.UTC : zones.get(0));
+        LocalDate today = LocalDate.ofInstant(
+                Instant.ofEpochSecond(0, now.timeNanos()), zones.isEmpty() ? ZoneOffset.UTC : zones.get(0));
         return new Week(
                 hours.get().at(now.timeNanos(), zones),
                 today.datesUntil(today.plusDays(DAYS))

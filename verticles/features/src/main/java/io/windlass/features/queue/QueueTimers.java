@@ -93,10 +93,8 @@ final class QueueTimers {
         int most = committed.indexes.hasStored() ? NODES_MAX : 1;
         committed.indexes.crowded(NODES_MAX).stream()
                 .filter(committed.indexes::isStorable)
-                .flatMap(
-                        lane ->
-                                Stream.generate(() -> new StoreIndex(lane.id()))
-                                        .limit(lane.fullPages() / IndexNode.PAGES + 1))
+                .flatMap(lane ->
+                        Stream.generate(() -> new StoreIndex(lane.id())).limit(lane.fullPages() / IndexNode.PAGES + 1))
                 .limit(most)
                 .forEach(due::add);
     }
@@ -110,16 +108,14 @@ final class QueueTimers {
                 .map(message -> new Deliver(message.id()))
                 .forEach(due::add);
         committed.messageIds.due(nowNanos, MAX).stream().map(TurnIds::new).forEach(due::add);
-        List<SentId.Id> ids =
-                committed.sentIdsByEnd.between(0, nowNanos, MAX).stream().map(SentId::id).toList();
+        List<SentId.Id> ids = committed.sentIdsByEnd.between(0, nowNanos, MAX).stream()
+                .map(SentId::id)
+                .toList();
         if (!ids.isEmpty()) {
             due.add(new ForgetSentIds(ids));
         }
         List<Producer.Id> producers =
-                committed
-                        .producersByUse
-                        .between(0, nowNanos - ForgetProducers.IDLE_NANOS, MAX)
-                        .stream()
+                committed.producersByUse.between(0, nowNanos - ForgetProducers.IDLE_NANOS, MAX).stream()
                         .map(Producer::id)
                         .toList();
         if (!producers.isEmpty()) {
@@ -131,10 +127,9 @@ final class QueueTimers {
         committed.readers.progressByDeath.between(0, nowNanos, MAX).stream()
                 .map(progress -> new Bury(progress.id()))
                 .forEach(due::add);
-        List<DeadLetter.Id> over =
-                committed.deadLetters.byEnd.between(0, nowNanos, MAX).stream()
-                        .map(DeadLetter::id)
-                        .toList();
+        List<DeadLetter.Id> over = committed.deadLetters.byEnd.between(0, nowNanos, MAX).stream()
+                .map(DeadLetter::id)
+                .toList();
         if (!over.isEmpty()) {
             due.add(new ForgetLetters(over));
         }
@@ -144,8 +139,10 @@ final class QueueTimers {
         if (group.state().phase() != Group.Phase.EMPTY) {
             return new EndJoining(group.id());
         }
-        List<Progress.Id> progress =
-                readers.progressOf(group).stream().limit(PROGRESS_MAX).map(Progress::id).toList();
+        List<Progress.Id> progress = readers.progressOf(group).stream()
+                .limit(PROGRESS_MAX)
+                .map(Progress::id)
+                .toList();
         return new RemoveGroup(group.id(), progress, true);
     }
 
@@ -157,15 +154,10 @@ final class QueueTimers {
         Map<Integer, List<String>> silent = new LinkedHashMap<>();
         readers.membersByEnd
                 .between(0, nowNanos, MAX)
-                .forEach(
-                        member ->
-                                silent.computeIfAbsent(
-                                                member.id().group(), none -> new ArrayList<>())
-                                        .add(member.id().member()));
-        silent.forEach(
-                (group, members) ->
-                        readers.byNumber.between(group, group, 1).stream()
-                                .map(found -> new Leave(found.id(), members, true))
-                                .forEach(due::add));
+                .forEach(member -> silent.computeIfAbsent(member.id().group(), none -> new ArrayList<>())
+                        .add(member.id().member()));
+        silent.forEach((group, members) -> readers.byNumber.between(group, group, 1).stream()
+                .map(found -> new Leave(found.id(), members, true))
+                .forEach(due::add));
     }
 }

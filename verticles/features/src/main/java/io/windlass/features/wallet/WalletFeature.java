@@ -76,49 +76,46 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
     public static final List<String> BUSINESS_EVENTS = EventNames.ALL;
 
     private static final int DUE_MAX = 1_000;
-    private static final List<MessageType<Command<Wallets>>> COMMANDS =
-            Stream.concat(
-                            MessageTypes.<Command<Wallets>>of(
-                                    OpenAccount.class,
-                                    AccountCommand.class,
-                                    StripingCommand.class,
-                                    Transfer.class,
-                                    CurrencyCommand.class,
-                                    TransferAcross.class,
-                                    CreditTransfer.class,
-                                    EndTransfer.class,
-                                    OrderTransfer.class,
-                                    OrderAccount.class,
-                                    NotedTransfer.class,
-                                    GroupTransfer.class,
-                                    TryBranch.class,
-                                    EndBranch.class,
-                                    HearBranch.class,
-                                    PlaceHold.class,
-                                    HoldAcross.class,
-                                    PayBranch.class,
-                                    HoldGroup.class,
-                                    TryPart.class,
-                                    EndPart.class,
-                                    HearPart.class,
-                                    CaptureAcross.class,
-                                    HoldCommand.class,
-                                    ExpireHold.class,
-                                    ClaimIds.class,
-                                    NameAccounts.class,
-                                    TakeRun.class,
-                                    AwaitFormat.class)
-                                    .stream(),
-                            Stream.of(Crossings.CHANNELS.<Wallets>command()))
-                    .toList();
-    private static final List<MessageType<Event<Wallets>>> EVENTS =
-            Stream.of(
-                            EventTypes.ALL,
-                            MessageTypes.<Event<Wallets>>of(
-                                    SourceStepped.class, DestinationStepped.class),
-                            List.of(Crossings.CHANNELS.<Wallets>event()))
-                    .flatMap(List::stream)
-                    .toList();
+    private static final List<MessageType<Command<Wallets>>> COMMANDS = Stream.concat(
+                    MessageTypes.<Command<Wallets>>of(
+                            OpenAccount.class,
+                            AccountCommand.class,
+                            StripingCommand.class,
+                            Transfer.class,
+                            CurrencyCommand.class,
+                            TransferAcross.class,
+                            CreditTransfer.class,
+                            EndTransfer.class,
+                            OrderTransfer.class,
+                            OrderAccount.class,
+                            NotedTransfer.class,
+                            GroupTransfer.class,
+                            TryBranch.class,
+                            EndBranch.class,
+                            HearBranch.class,
+                            PlaceHold.class,
+                            HoldAcross.class,
+                            PayBranch.class,
+                            HoldGroup.class,
+                            TryPart.class,
+                            EndPart.class,
+                            HearPart.class,
+                            CaptureAcross.class,
+                            HoldCommand.class,
+                            ExpireHold.class,
+                            ClaimIds.class,
+                            NameAccounts.class,
+                            TakeRun.class,
+                            AwaitFormat.class)
+                            .stream(),
+                    Stream.of(Crossings.CHANNELS.<Wallets>command()))
+            .toList();
+    private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
+                    EventTypes.ALL,
+                    MessageTypes.<Event<Wallets>>of(SourceStepped.class, DestinationStepped.class),
+                    List.of(Crossings.CHANNELS.<Wallets>event()))
+            .flatMap(List::stream)
+            .toList();
 
     @Override
     public String name() {
@@ -167,8 +164,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
 
     /** Prefetches for transfers and their steps only, since they make up most of a log. */
     @Override
-    public long touch(
-            MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
+    public long touch(MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
         if (RunTransfers.isStep(type.number())) {
             return behind ? 0 : RunTransfers.touch(body, committed);
         }
@@ -177,8 +173,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
 
     /** Replays transfers from their bytes. */
     @Override
-    public boolean replay(
-            MessageType<Event<Wallets>> type, Source body, Wallets committed, Moment moment) {
+    public boolean replay(MessageType<Event<Wallets>> type, Source body, Wallets committed, Moment moment) {
         if (!isTransfer(type)) {
             return false;
         }
@@ -267,9 +262,8 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
         for (Currency row : committed.allCurrencies()) {
             // A currency without an ISO number is custom and has its own registry change.
             if (row.change() > after && row.numeric() == 0) {
-                changes.add(
-                        new CurrencyCommand.RegisterCurrency(
-                                row.change(), row.scale(), row.code(), committed.nameOf(row)));
+                changes.add(new CurrencyCommand.RegisterCurrency(
+                        row.change(), row.scale(), row.code(), committed.nameOf(row)));
             }
         }
         return changes;

@@ -39,24 +39,23 @@ import java.util.stream.Stream;
 /** Joins the ledger of one partition with the state of each protocol. */
 public final class WalletState extends Wallets {
     /** All tables, in the order in which snapshots store them. */
-    static final List<RowType<?>> ALL_TABLES =
-            Stream.of(
-                            TABLES,
-                            List.of(
-                                    OpenTransfer.ROWS,
-                                    Transit.ROWS,
-                                    Ordered.ROWS,
-                                    OpenGroup.ROWS,
-                                    TriedHold.ROWS,
-                                    Branch.ROWS,
-                                    OpenHoldGroup.ROWS,
-                                    GroupPart.ROWS),
-                            Crossings.CHANNELS.all(),
-                            Stripes.TABLES,
-                            List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN),
-                            List.of(Crossings.RUNS, Decision.ROWS))
-                    .<RowType<?>>flatMap(List::stream)
-                    .toList();
+    static final List<RowType<?>> ALL_TABLES = Stream.of(
+                    TABLES,
+                    List.of(
+                            OpenTransfer.ROWS,
+                            Transit.ROWS,
+                            Ordered.ROWS,
+                            OpenGroup.ROWS,
+                            TriedHold.ROWS,
+                            Branch.ROWS,
+                            OpenHoldGroup.ROWS,
+                            GroupPart.ROWS),
+                    Crossings.CHANNELS.all(),
+                    Stripes.TABLES,
+                    List.of(Hold.ROWS, HoldClaim.ROWS, Reversal.GIVEN, Reversal.TAKEN),
+                    List.of(Crossings.RUNS, Decision.ROWS))
+            .<RowType<?>>flatMap(List::stream)
+            .toList();
 
     private final Sagas sagas;
     private final TccGroups groups;
@@ -70,14 +69,7 @@ public final class WalletState extends Wallets {
         this.holds = new Holds(this, source);
         this.groups = new TccGroups(source, holds::answered);
         this.parts =
-                new Object[] {
-                    sagas,
-                    new RunTransfers(sagas, source),
-                    groups,
-                    holds,
-                    orders,
-                    new StandingHistory()
-                };
+                new Object[] {sagas, new RunTransfers(sagas, source), groups, holds, orders, new StandingHistory()};
     }
 
     @Override
@@ -102,8 +94,7 @@ public final class WalletState extends Wallets {
     @Override
     public WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment) {
         view(transfer.from().name(), debited());
-        return RunTransfers.first(
-                this, Voucher.of(transfer), transfer.to().name(), isTried, partition, moment);
+        return RunTransfers.first(this, Voucher.of(transfer), transfer.to().name(), isTried, partition, moment);
     }
 
     @Override

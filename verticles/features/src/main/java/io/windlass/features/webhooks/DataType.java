@@ -14,10 +14,7 @@ final class DataType implements FieldType<String> {
     public Read<String> read(String name, Object raw) {
         String text = raw instanceof Map<?, ?> ? JsonText.ofRaw(raw) : "";
         return text.isEmpty() || text.length() > CHARS_MAX
-                ? Read.bad(
-                        INVALID_FIELD,
-                        name,
-                        name + " must be an object of at most " + CHARS_MAX + " characters")
+                ? Read.bad(INVALID_FIELD, name, name + " must be an object of at most " + CHARS_MAX + " characters")
                 : Read.good(text);
     }
 

@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param retry the attempt count and schedule
  */
 record Delivery(Id id, long webhook, News news, Status status, String result, Retry retry) {
-    static final RecordTable<Id, Delivery> ROWS =
-            RecordTable.of("webhook-deliveries", Id.class, Delivery.class);
+    static final RecordTable<Id, Delivery> ROWS = RecordTable.of("webhook-deliveries", Id.class, Delivery.class);
 
     /** The longest result that is kept. */
     static final int RESULT_CHARS_MAX = 80;
@@ -28,8 +27,12 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
     /** Identifies a delivery. */
     record Id(
             @Tenant int tenant,
-            @Property(value = "The webhook.", example = "w1", code = "invalid-id") String webhookId,
-            @Property(value = "The delivery.", example = "1") long deliveryId) {
+
+            @Property(value = "The webhook.", example = "w1", code = "invalid-id")
+            String webhookId,
+
+            @Property(value = "The delivery.", example = "1")
+            long deliveryId) {
         Webhook.Id webhook() {
             return new Webhook.Id(tenant, webhookId);
         }
@@ -75,18 +78,28 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
 
     /** A delivery as clients see it. */
     record Shown(
-            @Property(value = "The delivery.", example = "1") long deliveryId,
+            @Property(value = "The delivery.", example = "1")
+            long deliveryId,
+
             @Property(value = "The header webhook-id of the message.", example = "msg_1")
-                    String messageId,
-            @Property(value = "The event.", example = "payment.succeeded") String event,
+            String messageId,
+
+            @Property(value = "The event.", example = "payment.succeeded")
+            String event,
+
             @Property("The delivery status.") Status status,
-            @Property(value = "The number of attempts.", example = "1") int attempts,
+
+            @Property(value = "The number of attempts.", example = "1")
+            int attempts,
+
             @Property(value = "The result of the last attempt.", example = "status 500")
-                    Optional<String> lastResult,
+            Optional<String> lastResult,
+
             @Property(value = "The time of the event.", example = "2027-01-01T09:00:00Z")
-                    long createdAtNanos,
+            long createdAtNanos,
+
             @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:05Z")
-                    Optional<Long> nextAttemptAtNanos)
+            Optional<Long> nextAttemptAtNanos)
             implements RecordDocument {}
 
     Shown shown() {

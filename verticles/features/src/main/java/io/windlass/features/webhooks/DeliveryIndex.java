@@ -42,9 +42,7 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
 
     @Override
     public void enters(int row, Delivery delivery) {
-        Line line =
-                lines.computeIfAbsent(
-                        delivery.webhook(), number -> new Line(new TreeMap<>(), new TreeMap<>()));
+        Line line = lines.computeIfAbsent(delivery.webhook(), number -> new Line(new TreeMap<>(), new TreeMap<>()));
         if (delivery.isPending()) {
             line.waiting.put(
                     new Place(delivery.retry().nextNanos(), row), delivery.id().deliveryId());

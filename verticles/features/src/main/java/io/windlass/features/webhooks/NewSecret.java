@@ -9,15 +9,14 @@ import io.windlass.kernel.webhook.StandardWebhooks;
 /** A request to rotate the secret of a webhook. */
 record NewSecret(
         Webhook.Id webhook,
+
         @Property(
-                        value = "The seconds for which the old secret signs too.",
-                        example = "86400",
-                        max = 604_800,
-                        defaultValue = "86400")
-                int overlapSeconds) {
+                value = "The seconds for which the old secret signs too.",
+                example = "86400",
+                max = 604_800,
+                defaultValue = "86400")
+        int overlapSeconds) {
     Read<Command<Webhooks>> command(Entropy entropy) {
-        return Read.good(
-                new WebhooksCommand.RotateSecret(
-                        webhook, StandardWebhooks.secret(entropy), overlapSeconds));
+        return Read.good(new WebhooksCommand.RotateSecret(webhook, StandardWebhooks.secret(entropy), overlapSeconds));
     }
 }

@@ -12,8 +12,6 @@ record NewWebhook(Webhook.Id webhook, Webhook.Wish wish) {
     Read<Command<Webhooks>> command(Entropy entropy) {
         return Urls.hasMask(wish.url())
                 ? Read.bad(FieldType.INVALID_FIELD, "url", Urls.maskRefusal("url"))
-                : Read.good(
-                        new WebhooksCommand.PutWebhook(
-                                webhook, wish, StandardWebhooks.secret(entropy)));
+                : Read.good(new WebhooksCommand.PutWebhook(webhook, wish, StandardWebhooks.secret(entropy)));
     }
 }

@@ -32,10 +32,7 @@ public final class Subscribers {
 
     /** Asks the node's webhooks; the getters have the result once {@code onReply} has a success. */
     public void ask(Service service, WebhooksFeature feature, Consumer<Reply> onReply) {
-        service.ask(
-                feature,
-                new Verb.Inquiry<>(Route.lowest(0), new Find(events).into(this::keep)),
-                onReply);
+        service.ask(feature, new Verb.Inquiry<>(Route.lowest(0), new Find(events).into(this::keep)), onReply);
     }
 
     private void keep(Found found) {
@@ -50,24 +47,18 @@ public final class Subscribers {
         public Finding<Webhooks> ask(Webhooks committed, Moment now, Consumer<Found> found) {
             Map<Integer, Set<String>> wanted = new HashMap<>();
             List<Long> created = new ArrayList<>();
-            committed.webhooks.forEach(
-                    webhook ->
-                            events.stream()
-                                    .filter(webhook.wish()::wants)
-                                    .forEach(
-                                            event -> {
-                                                wanted.computeIfAbsent(
-                                                                webhook.id().tenant(),
-                                                                any -> new HashSet<>())
-                                                        .add(event);
-                                                created.add(webhook.number());
-                                            }));
+            committed.webhooks.forEach(webhook -> events.stream()
+                    .filter(webhook.wish()::wants)
+                    .forEach(event -> {
+                        wanted.computeIfAbsent(webhook.id().tenant(), any -> new HashSet<>())
+                                .add(event);
+                        created.add(webhook.number());
+                    }));
             return created.isEmpty()
                     ? Lookup.done()
                     : new Finding.Logged<>(
                             Collections.min(created),
-                            (state, event, moment) ->
-                                    Lookup.done(found, new Found(wanted, moment.timeNanos())));
+                            (state, event, moment) -> Lookup.done(found, new Found(wanted, moment.timeNanos())));
         }
     }
 

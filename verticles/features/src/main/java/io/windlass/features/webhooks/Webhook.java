@@ -20,32 +20,30 @@ import java.util.Optional;
  * @param secret the signing key
  */
 record Webhook(Id id, Wish wish, long number, String secret) {
-    static final RecordTable<Id, Webhook> ROWS =
-            RecordTable.of("webhooks", Id.class, Webhook.class);
+    static final RecordTable<Id, Webhook> ROWS = RecordTable.of("webhooks", Id.class, Webhook.class);
 
     /** Identifies a webhook. */
     record Id(
             @Tenant int tenant,
+
             @Property(value = "The webhook.", example = "w1", code = "invalid-id")
-                    String webhookId) {}
+            String webhookId) {}
 
     /** The subscription: a URL and event patterns. */
     record Wish(
             @Property(
-                            value =
-                                    "The endpoint URL; answers mask the password of"
-                                            + " user:password@.",
-                            example = "https://shop.example/hooks",
-                            max = 500,
-                            pattern = "^https?://" + Urls.HOST_AND_PATH + "|" + Urls.WITH_LOGIN)
-                    String url,
+                    value = "The endpoint URL; answers mask the password of" + " user:password@.",
+                    example = "https://shop.example/hooks",
+                    max = 500,
+                    pattern = "^https?://" + Urls.HOST_AND_PATH + "|" + Urls.WITH_LOGIN)
+            String url,
+
             @Property(
-                            value =
-                                    "The subscribed event types, as the manual lists them;"
-                                            + " payment.* matches all with that prefix.",
-                            example = "payment.succeeded",
-                            max = 50)
-                    List<String> events) {
+                    value = "The subscribed event types, as the manual lists them;"
+                            + " payment.* matches all with that prefix.",
+                    example = "payment.succeeded",
+                    max = 50)
+            List<String> events) {
 
         Wish masked() {
             return new Wish(Urls.masked(url), events);
@@ -70,13 +68,13 @@ record Webhook(Id id, Wish wish, long number, String secret) {
     record Shown(
             Id id,
             Wish wish,
+
             @Property(
-                            value =
-                                    "The signing secret: whsec_ and base64. It is returned"
-                                            + " only when the webhook is created.",
-                            example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
-                            omitted = true)
-                    Optional<String> secret)
+                    value = "The signing secret: whsec_ and base64. It is returned"
+                            + " only when the webhook is created.",
+                    example = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw",
+                    omitted = true)
+            Optional<String> secret)
             implements RecordDocument {}
 
     Shown shown() {
@@ -92,8 +90,7 @@ record Webhook(Id id, Wish wish, long number, String secret) {
         /** The maximum number of webhooks per tenant. */
         static final int COUNT_MAX = 100;
 
-        static final RecordTable<Integer, Book> ROWS =
-                RecordTable.of("webhook-books", Integer.class, Book.class);
+        static final RecordTable<Integer, Book> ROWS = RecordTable.of("webhook-books", Integer.class, Book.class);
 
         Book with(String webhookId) {
             List<String> more = new ArrayList<>(webhookIds);
@@ -103,20 +100,20 @@ record Webhook(Id id, Wish wish, long number, String secret) {
 
         Book without(String webhookId) {
             return new Book(
-                    tenant, webhookIds.stream().filter(one -> !one.equals(webhookId)).toList());
+                    tenant,
+                    webhookIds.stream().filter(one -> !one.equals(webhookId)).toList());
         }
     }
 
     /** The signed request that delivers {@code news} at this time. */
     HttpCall request(Delivery.News news, Standing standing, long nowNanos) {
-        String body =
-                "{\"type\":"
-                        + JsonText.quoted(news.event())
-                        + ",\"timestamp\":\""
-                        + Timestamps.format(news.timeNanos())
-                        + "\",\"data\":"
-                        + news.data()
-                        + "}";
+        String body = "{\"type\":"
+                + JsonText.quoted(news.event())
+                + ",\"timestamp\":\""
+                + Timestamps.format(news.timeNanos())
+                + "\",\"data\":"
+                + news.data()
+                + "}";
         return StandardWebhooks.post(
                 id.tenant(),
                 wish.url(),

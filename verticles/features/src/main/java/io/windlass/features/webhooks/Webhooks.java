@@ -36,8 +36,7 @@ final class Webhooks {
      * @param waiting the number of pending deliveries
      */
     record Line(Webhook.Id webhook, long last, int waiting) {
-        static final RecordTable<Webhook.Id, Line> ROWS =
-                RecordTable.of("webhook-lines", Webhook.Id.class, Line.class);
+        static final RecordTable<Webhook.Id, Line> ROWS = RecordTable.of("webhook-lines", Webhook.Id.class, Line.class);
     }
 
     Webhooks(TableSource source) {
@@ -72,15 +71,13 @@ final class Webhooks {
     /** Queues a delivery of a message to each webhook that wants it. */
     void announce(WebhooksCommand.Announce message, long number, Moment moment) {
         ids.add(message, moment);
-        Delivery.News news =
-                new Delivery.News(number, moment.timeNanos(), message.event(), message.data());
+        Delivery.News news = new Delivery.News(number, moment.timeNanos(), message.event(), message.data());
         wanting(message.tenant(), message.event()).forEach(webhook -> add(webhook, news));
     }
 
     /** The webhook of a delivery, unless it was removed. */
     Optional<Webhook> webhookOf(Delivery delivery) {
-        return webhooks.find(delivery.id().webhook())
-                .filter(webhook -> webhook.number() == delivery.webhook());
+        return webhooks.find(delivery.id().webhook()).filter(webhook -> webhook.number() == delivery.webhook());
     }
 
     /** Queues a delivery of {@code news} to {@code webhook}. */
@@ -88,19 +85,19 @@ final class Webhooks {
         Line line = line(webhook.id());
         long number = line.last() + 1;
         lines.put(new Line(line.webhook(), number, line.waiting()));
-        put(
-                new Delivery(
-                        new Delivery.Id(webhook.id().tenant(), webhook.id().webhookId(), number),
-                        webhook.number(),
-                        news,
-                        Delivery.Status.PENDING,
-                        "",
-                        Retry.now(news.timeNanos())));
+        put(new Delivery(
+                new Delivery.Id(webhook.id().tenant(), webhook.id().webhookId(), number),
+                webhook.number(),
+                news,
+                Delivery.Status.PENDING,
+                "",
+                Retry.now(news.timeNanos())));
     }
 
     /** Stores a delivery and updates its webhook's pending count. */
     void put(Delivery delivery) {
-        boolean waited = deliveries.find(delivery.id()).filter(Delivery::isPending).isPresent();
+        boolean waited =
+                deliveries.find(delivery.id()).filter(Delivery::isPending).isPresent();
         count(delivery, (delivery.isPending() ? 1 : 0) - (waited ? 1 : 0));
         deliveries.put(delivery);
     }

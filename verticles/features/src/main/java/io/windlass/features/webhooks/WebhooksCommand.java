@@ -28,8 +28,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      * @param secret the secret for a new webhook; an existing one keeps its own
      */
     @Message(value = 0x0A01, format = 2)
-    record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret)
-            implements WebhooksCommand, Edit<Webhooks> {
+    record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret) implements WebhooksCommand, Edit<Webhooks> {
         @Override
         public Optional<Document> edited(Webhooks state) {
             return WebhooksQuestion.Entry.find(webhook, state);
@@ -48,9 +47,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                     && !state.standing(webhook).isDisabled()) {
                 return Outcome.answered(Answer.done(before.get().shown()));
             }
-            return before.isEmpty()
-                            && state.book(webhook.tenant()).webhookIds().size()
-                                    >= Webhook.Book.COUNT_MAX
+            return before.isEmpty() && state.book(webhook.tenant()).webhookIds().size() >= Webhook.Book.COUNT_MAX
                     ? Outcome.refused(WebhooksRejection.TOO_MANY_WEBHOOKS)
                     : Outcome.logged(new WebhooksEvent.WebhookPut(this, before.isEmpty()));
         }
@@ -81,23 +78,22 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
     @Message(value = 0x0A03, format = 2)
     record Announce(
             @Tenant int tenant,
+
             @Property(
-                            value = "The message id; a duplicate is not delivered again.",
-                            example = "shop-17",
-                            code = "invalid-id")
-                    CommandId messageId,
+                    value = "The message id; a duplicate is not delivered again.",
+                    example = "shop-17",
+                    code = "invalid-id")
+            CommandId messageId,
+
             @Property(
-                            value = "The name of the event.",
-                            example = "shop.opened",
-                            max = 100,
-                            pattern = "^[a-z0-9_]+([.][a-z0-9_]+)*$")
-                    String event,
-            @Property(
-                            value = "The payload.",
-                            example = "{}",
-                            max = DataType.CHARS_MAX,
-                            type = DataType.class)
-                    String data)
+                    value = "The name of the event.",
+                    example = "shop.opened",
+                    max = 100,
+                    pattern = "^[a-z0-9_]+([.][a-z0-9_]+)*$")
+            String event,
+
+            @Property(value = "The payload.", example = "{}", max = DataType.CHARS_MAX, type = DataType.class)
+            String data)
             implements WebhooksCommand, OnceCommand<Webhooks> {
         /**
          * Receivers trust the node's own events, so only the node sends the {@code reserved} names.
@@ -130,15 +126,13 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         public Outcome<Webhooks> decideFirst(Webhooks state, Moment moment) {
             int count = state.wanting(tenant, event).size();
             return Outcome.preferring(
-                    new WebhooksEvent.MessageAnnounced(this, count),
-                    new WebhooksEvent.Announced(this, count));
+                    new WebhooksEvent.MessageAnnounced(this, count), new WebhooksEvent.Announced(this, count));
         }
     }
 
     /** Records the result of an attempt. Sent by the node, perhaps more than once. */
     @Message(value = 0x0A04, format = 2)
-    record NoteAttempt(Delivery.Id delivery, int attempt, boolean isDone, String result)
-            implements WebhooksCommand {
+    record NoteAttempt(Delivery.Id delivery, int attempt, boolean isDone, String result) implements WebhooksCommand {
         @Override
         public boolean isFreeing() {
             return true;
@@ -146,11 +140,10 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
 
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
-            boolean isNews =
-                    state.deliveries
-                            .find(delivery)
-                            .filter(one -> one.isPending() && one.retry().attempts() == attempt)
-                            .isPresent();
+            boolean isNews = state.deliveries
+                    .find(delivery)
+                    .filter(one -> one.isPending() && one.retry().attempts() == attempt)
+                    .isPresent();
             return isNews
                     ? Outcome.logged(new WebhooksEvent.Attempted(this))
                     : Outcome.answered(Answer.done(out -> {}));
@@ -165,8 +158,9 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
             if (!state.webhooks.contains(delivery.webhook())) {
                 return Outcome.refused(WebhooksRejection.WEBHOOK_NOT_FOUND);
             }
-            Optional<Delivery> found =
-                    state.deliveries.find(delivery).filter(one -> state.webhookOf(one).isPresent());
+            Optional<Delivery> found = state.deliveries
+                    .find(delivery)
+                    .filter(one -> state.webhookOf(one).isPresent());
             if (found.isEmpty()) {
                 return Outcome.refused(WebhooksRejection.DELIVERY_NOT_FOUND);
             }
@@ -196,8 +190,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      * @param pauseSeconds the least time until the next attempt
      */
     @Message(value = 0x0A07, format = 3)
-    record NoteRefusal(NoteAttempt attempt, boolean isGone, long pauseSeconds)
-            implements WebhooksCommand {
+    record NoteRefusal(NoteAttempt attempt, boolean isGone, long pauseSeconds) implements WebhooksCommand {
         @Override
         public boolean isFreeing() {
             return true;
@@ -207,9 +200,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             Outcome<Webhooks> plain = attempt.decide(state, moment);
             return plain instanceof Outcome.Logged<Webhooks>
-                    ? Outcome.preferring(
-                            new WebhooksEvent.AttemptRefused(this),
-                            new WebhooksEvent.Attempted(attempt))
+                    ? Outcome.preferring(new WebhooksEvent.AttemptRefused(this), new WebhooksEvent.Attempted(attempt))
                     : plain;
         }
     }
@@ -220,8 +211,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      * @param overlapSeconds the time for which the old secret signs too
      */
     @Message(value = 0x0A08, format = 3)
-    record RotateSecret(Webhook.Id webhook, String secret, int overlapSeconds)
-            implements WebhooksCommand {
+    record RotateSecret(Webhook.Id webhook, String secret, int overlapSeconds) implements WebhooksCommand {
         @Override
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             return state.webhooks.contains(webhook)

@@ -28,28 +28,23 @@ final class WebhooksEndpoints {
 
     static List<Endpoint<Webhooks>> all(Entropy entropy, Set<String> reserved) {
         return List.of(
-                CONDITIONS.guard(
-                        put(
-                                        1_001,
-                                        WEBHOOK,
-                                        OPERATE,
-                                        "Creates a webhook and returns its signing secret, or"
-                                                + " updates its subscription")
-                                .submits(
-                                        NewWebhook.class,
-                                        Webhook.Shown.class,
-                                        (wish, request) -> wish.command(entropy),
-                                        Success.DONE,
-                                        Success.CREATED)),
+                CONDITIONS.guard(put(
+                                1_001,
+                                WEBHOOK,
+                                OPERATE,
+                                "Creates a webhook and returns its signing secret, or" + " updates its subscription")
+                        .submits(
+                                NewWebhook.class,
+                                Webhook.Shown.class,
+                                (wish, request) -> wish.command(entropy),
+                                Success.DONE,
+                                Success.CREATED)),
                 get(1_002, WEBHOOK, OPERATE, "Shows a webhook")
                         .asks(WebhooksQuestion.ShowWebhook.class, WebhooksQuestion.Entry.class),
                 get(1_003, ALL, OPERATE, "Lists all webhooks")
                         .asks(WebhooksQuestion.ListWebhooks.class, WebhooksQuestion.All.class),
-                CONDITIONS.guard(
-                        delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
-                                .submits(
-                                        WebhooksCommand.RemoveWebhook.class,
-                                        WebhooksEvent.Removed.class)),
+                CONDITIONS.guard(delete(1_004, WEBHOOK, OPERATE, "Deletes a webhook")
+                        .submits(WebhooksCommand.RemoveWebhook.class, WebhooksEvent.Removed.class)),
                 get(1_005, DELIVERIES, READ, "Lists the latest deliveries of a webhook")
                         .asks(WebhooksQuestion.ListDeliveries.class, WebhooksQuestion.Newest.class),
                 post(1_006, DELIVERIES + "/{delivery_id}/resend", WRITE, "Resends a delivery")

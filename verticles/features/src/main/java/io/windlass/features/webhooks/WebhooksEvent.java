@@ -13,8 +13,7 @@ import java.time.Duration;
 /** The events of webhooks. Numbers 0x0A81 to 0x0AFF, never reused. */
 sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     /** Retries for three days, backing off from 5 seconds to four hours. */
-    Retry.Plan PLAN =
-            new Retry.Plan(5_000_000_000L, 4 * 3_600_000_000_000L, 1_000, 3 * 86_400_000_000_000L);
+    Retry.Plan PLAN = new Retry.Plan(5_000_000_000L, 4 * 3_600_000_000_000L, 1_000, 3 * 86_400_000_000_000L);
 
     /**
      * A webhook was stored.
@@ -27,15 +26,12 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Webhook before =
                     isNew ? made(moment) : state.webhooks.find(cause.webhook()).orElseThrow();
-            state.webhooks.put(
-                    new Webhook(before.id(), cause.wish(), before.number(), before.secret()));
+            state.webhooks.put(new Webhook(before.id(), cause.wish(), before.number(), before.secret()));
             if (isNew) {
                 Webhook.Id id = cause.webhook();
                 state.books.put(state.book(id.tenant()).with(id.webhookId()));
             }
-            state.standings
-                    .find(cause.webhook())
-                    .ifPresent(standing -> state.standings.put(standing.with(false)));
+            state.standings.find(cause.webhook()).ifPresent(standing -> state.standings.put(standing.with(false)));
         }
 
         @Override
@@ -70,8 +66,8 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /** The response to a removal. */
-    record Removed(Webhook.Id webhook, @Property("Always true.") boolean removed)
-            implements RecordDocument {}
+    record Removed(
+            Webhook.Id webhook, @Property("Always true.") boolean removed) implements RecordDocument {}
 
     /** {@link MessageAnnounced} in format 2, where the sequence is the number of the message. */
     @Message(value = 0x0A83, format = 2)
@@ -106,8 +102,11 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
 
     /** The response to an announcement. */
     record Receipt(
-            @Property(value = "The message.", example = "shop-17") String messageId,
-            @Property(value = "The number of subscribed webhooks.", example = "1") int webhooks)
+            @Property(value = "The message.", example = "shop-17")
+            String messageId,
+
+            @Property(value = "The number of subscribed webhooks.", example = "1")
+            int webhooks)
             implements RecordDocument {}
 
     /** A delivery attempt succeeded or failed. */
@@ -116,16 +115,9 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         @Override
         public void evolve(Webhooks state, Moment moment) {
             Delivery before = state.deliveries.find(cause.delivery()).orElseThrow();
-            Retry next =
-                    cause.isDone()
-                            ? before.retry().done()
-                            : before.retry().again(moment.timeNanos(), PLAN);
+            Retry next = cause.isDone() ? before.retry().done() : before.retry().again(moment.timeNanos(), PLAN);
             Status unsuccessful = next.isOver() ? Status.FAILED : Status.PENDING;
-            state.put(
-                    before.with(
-                            cause.isDone() ? Status.DELIVERED : unsuccessful,
-                            cause.result(),
-                            next));
+            state.put(before.with(cause.isDone() ? Status.DELIVERED : unsuccessful, cause.result(), next));
         }
 
         @Override
@@ -141,20 +133,16 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         public void evolve(Webhooks state, Moment moment) {
             Delivery before = state.deliveries.find(cause.attempt().delivery()).orElseThrow();
             long now = moment.timeNanos();
-            Retry next =
-                    cause.isGone()
-                            ? before.retry().done()
-                            : before.retry()
-                                    .again(now, PLAN)
-                                    .notBefore(
-                                            now
-                                                    + Duration.ofSeconds(cause.pauseSeconds())
-                                                            .toNanos());
-            state.put(
-                    before.with(
-                            next.isOver() ? Status.FAILED : Status.PENDING,
-                            cause.attempt().result(),
-                            next));
+            Retry next = cause.isGone()
+                    ? before.retry().done()
+                    : before.retry()
+                            .again(now, PLAN)
+                            .notBefore(now
+                                    + Duration.ofSeconds(cause.pauseSeconds()).toNanos());
+            state.put(before.with(
+                    next.isOver() ? Status.FAILED : Status.PENDING,
+                    cause.attempt().result(),
+                    next));
             if (cause.isGone() && state.webhookOf(before).isPresent()) {
                 state.standings.put(state.standing(before.id().webhook()).with(true));
             }
@@ -172,14 +160,9 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         @Override
         public void evolve(Webhooks state, Moment moment) {
             Webhook before = state.webhooks.find(cause.webhook()).orElseThrow();
-            state.webhooks.put(
-                    new Webhook(before.id(), before.wish(), before.number(), cause.secret()));
-            state.standings.put(
-                    new Standing(
-                            before.id(),
-                            state.standing(before.id()).isDisabled(),
-                            before.secret(),
-                            until(moment)));
+            state.webhooks.put(new Webhook(before.id(), before.wish(), before.number(), cause.secret()));
+            state.standings.put(new Standing(
+                    before.id(), state.standing(before.id()).isDisabled(), before.secret(), until(moment)));
         }
 
         @Override
@@ -188,19 +171,20 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         }
 
         private long until(Moment moment) {
-            return moment.timeNanos() + Duration.ofSeconds(cause.overlapSeconds()).toNanos();
+            return moment.timeNanos()
+                    + Duration.ofSeconds(cause.overlapSeconds()).toNanos();
         }
     }
 
     /** The response to a rotation. */
     record Rotation(
             Webhook.Id webhook,
+
             @Property(value = "The new secret, shown only here.", example = "whsec_c2VjcmV0")
-                    String secret,
-            @Property(
-                            value = "The time until which the old secret signs too.",
-                            example = "2027-01-02T09:00:00Z")
-                    long oldSecretExpiresAtNanos)
+            String secret,
+
+            @Property(value = "The time until which the old secret signs too.", example = "2027-01-02T09:00:00Z")
+            long oldSecretExpiresAtNanos)
             implements RecordDocument {}
 
     /** A message is to be sent again. */
@@ -212,8 +196,7 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             // An attempt that may be under way is counted and abandoned: its result must not end
             // the
             // delivery, or the message would not be sent again.
-            boolean isUnderWay =
-                    before.isPending() && before.retry().nextNanos() <= moment.timeNanos();
+            boolean isUnderWay = before.isPending() && before.retry().nextNanos() <= moment.timeNanos();
             int attempts = before.retry().attempts() + (isUnderWay ? 1 : 0);
             Retry now = new Retry(attempts, moment.timeNanos(), moment.timeNanos());
             state.put(before.with(Status.PENDING, before.result(), now));
@@ -240,6 +223,6 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     }
 
     /** The response to a resend. */
-    record Again(Delivery.Id delivery, @Property("Its state.") Status status)
-            implements RecordDocument {}
+    record Again(
+            Delivery.Id delivery, @Property("Its state.") Status status) implements RecordDocument {}
 }

@@ -93,45 +93,34 @@ public final class WebhooksFeature implements Feature<Webhooks> {
         return Stream.concat(
                         committed.index.surplus(nowNanos).stream(),
                         committed.index.due(nowNanos).stream()
-                                .filter(delivery -> committed.webhookOf(delivery).isEmpty()))
-                .<Command<Webhooks>>map(
-                        delivery -> new WebhooksCommand.ForgetDelivery(delivery.id()))
+                                .filter(delivery ->
+                                        committed.webhookOf(delivery).isEmpty()))
+                .<Command<Webhooks>>map(delivery -> new WebhooksCommand.ForgetDelivery(delivery.id()))
                 .toList();
     }
 
     @Override
     public List<Effect<Webhooks>> effects(Webhooks committed, long nowNanos) {
         return committed.index.due(nowNanos).stream()
-                .flatMap(
-                        delivery ->
-                                committed.webhookOf(delivery).stream()
-                                        .map(
-                                                webhook ->
-                                                        send(
-                                                                committed, delivery, webhook,
-                                                                nowNanos)))
+                .flatMap(delivery -> committed.webhookOf(delivery).stream()
+                        .map(webhook -> send(committed, delivery, webhook, nowNanos)))
                 .toList();
     }
 
-    private static Effect<Webhooks> send(
-            Webhooks committed, Delivery delivery, Webhook webhook, long nowNanos) {
+    private static Effect<Webhooks> send(Webhooks committed, Delivery delivery, Webhook webhook, long nowNanos) {
         int attempt = delivery.retry().attempts();
         return new Effect<>(
                 delivery.webhook() + "/" + delivery.id().deliveryId() + "/" + attempt,
                 () -> webhook.request(delivery.news(), committed.standing(webhook.id()), nowNanos),
-                result ->
-                        note(
-                                new WebhooksCommand.NoteAttempt(
-                                        delivery.id(), attempt, result.isSuccess(), words(result)),
-                                result));
+                result -> note(
+                        new WebhooksCommand.NoteAttempt(delivery.id(), attempt, result.isSuccess(), words(result)),
+                        result));
     }
 
     private static WebhooksCommand note(WebhooksCommand.NoteAttempt attempt, CallResult result) {
-        boolean isRefused =
-                result.isGone() || (!result.isSuccess() && result.retryAfterSeconds() > 0);
+        boolean isRefused = result.isGone() || (!result.isSuccess() && result.retryAfterSeconds() > 0);
         return isRefused
-                ? new WebhooksCommand.NoteRefusal(
-                        attempt, result.isGone(), result.retryAfterSeconds())
+                ? new WebhooksCommand.NoteRefusal(attempt, result.isGone(), result.retryAfterSeconds())
                 : attempt;
     }
 
@@ -142,13 +131,10 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     /** The request that hands an announcement to this feature. */
     public static NodeCall call(Announcement announcement) {
-        return new NodeCall(
-                announcement.tenant(),
-                "POST " + WebhooksEndpoints.ANNOUNCEMENTS,
-                out -> {
-                    out.text("message_id", announcement.id());
-                    out.text("event", announcement.event());
-                    out.object("data", announcement.data());
-                });
+        return new NodeCall(announcement.tenant(), "POST " + WebhooksEndpoints.ANNOUNCEMENTS, out -> {
+            out.text("message_id", announcement.id());
+            out.text("event", announcement.event());
+            out.object("data", announcement.data());
+        });
     }
 }

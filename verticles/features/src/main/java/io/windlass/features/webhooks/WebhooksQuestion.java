@@ -18,26 +18,27 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     record ShowWebhook(Webhook.Id webhook) implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
-            return Finding.found(
-                    Entry.find(webhook, committed), WebhooksRejection.WEBHOOK_NOT_FOUND);
+            return Finding.found(Entry.find(webhook, committed), WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
     }
 
     /** Asks for a page of webhooks. Their numbers rise in the order of the book. */
     record ListWebhooks(
-            @Tenant int tenant, @Pages.Limit int limit, @Pages.NumberCursor Optional<String> cursor)
-            implements WebhooksQuestion {
+            @Tenant int tenant,
+            @Pages.Limit int limit,
+            @Pages.NumberCursor Optional<String> cursor) implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             long last = cursor.map(Long::parseLong).orElse(0L);
-            List<Webhook> rest =
-                    committed.book(tenant).webhookIds().stream()
-                            .map(id -> new Webhook.Id(tenant, id))
-                            .map(id -> committed.webhooks.find(id).orElseThrow())
-                            .filter(one -> one.number() > last)
-                            .toList();
-            List<Entry> page =
-                    rest.stream().limit(limit).map(one -> Entry.of(one, committed)).toList();
+            List<Webhook> rest = committed.book(tenant).webhookIds().stream()
+                    .map(id -> new Webhook.Id(tenant, id))
+                    .map(id -> committed.webhooks.find(id).orElseThrow())
+                    .filter(one -> one.number() > last)
+                    .toList();
+            List<Entry> page = rest.stream()
+                    .limit(limit)
+                    .map(one -> Entry.of(one, committed))
+                    .toList();
             Optional<String> next = Pages.next(rest, limit, one -> Long.toString(one.number()));
             return new Finding.Found<>(Answer.done(new All(page, next)));
         }
@@ -45,9 +46,13 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
 
     /** A webhook without its secret. */
     record Entry(
-            @Property(value = "The webhook.", example = "w1") String webhookId,
+            @Property(value = "The webhook.", example = "w1")
+            String webhookId,
+
             Webhook.Wish wish,
-            @Property("Whether it has answered 410; a PUT enables it again.") boolean disabled)
+
+            @Property("Whether it has answered 410; a PUT enables it again.")
+            boolean disabled)
             implements RecordDocument {
         static Optional<Document> find(Webhook.Id id, Webhooks state) {
             return state.webhooks.find(id).map(one -> of(one, state));
@@ -63,20 +68,24 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
 
     /** The answer to {@link ListWebhooks}. */
     record All(
-            @Property("In the order in which they were added.") List<Entry> webhooks,
+            @Property("In the order in which they were added.")
+            List<Entry> webhooks,
+
             @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** Asks for the newest deliveries of a webhook. */
     record ListDeliveries(
             Webhook.Id webhook,
+
             @Property(
-                            value = "The maximum number of deliveries.",
-                            example = "100",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "100")
-                    int limit,
+                    value = "The maximum number of deliveries.",
+                    example = "100",
+                    min = 1,
+                    max = 1_000,
+                    defaultValue = "100")
+            int limit,
+
             @Pages.NumberCursor Optional<String> cursor)
             implements WebhooksQuestion {
         @Override
@@ -86,11 +95,7 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
                     committed
                             .webhooks
                             .find(webhook)
-                            .map(
-                                    one ->
-                                            page(
-                                                    committed.index.newest(
-                                                            one.number(), before, limit + 1))),
+                            .map(one -> page(committed.index.newest(one.number(), before, limit + 1))),
                     WebhooksRejection.WEBHOOK_NOT_FOUND);
         }
 
@@ -104,6 +109,5 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     /** The answer to {@link ListDeliveries}. */
     record Newest(
             @Property("The newest first.") List<Delivery.Shown> deliveries,
-            @Pages.Next Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 }

@@ -37,9 +37,9 @@ class ConsentTest {
                 chosen.clear();
                 continue;
             }
-            Optional<Precision> precision =
-                    Optional.of(List.of(Precision.values()).get(random.nextInt(3)))
-                            .filter(any -> random.nextBoolean());
+            Optional<Precision> precision = Optional.of(
+                            List.of(Precision.values()).get(random.nextInt(3)))
+                    .filter(any -> random.nextBoolean());
 
             share(isAnn, precision, Optional.empty());
 
@@ -70,10 +70,7 @@ class ConsentTest {
 
     private Answer share(boolean isAnn, Optional<Precision> precision, Optional<Long> end) {
         return live.submit(
-                new Share(
-                        new Befriend(PAIR, isAnn, precision, end.orElse(Long.MAX_VALUE)),
-                        end.isEmpty(),
-                        false));
+                new Share(new Befriend(PAIR, isAnn, precision, end.orElse(Long.MAX_VALUE)), end.isEmpty(), false));
     }
 
     private List<Long> shownUntil() {

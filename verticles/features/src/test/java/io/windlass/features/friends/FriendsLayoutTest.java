@@ -8,7 +8,6 @@ import org.junit.jupiter.api.Test;
 class FriendsLayoutTest {
     @Test
     void eventsInLogsAreReadAsTheyWere() throws IOException {
-        GoldenEvents.check(
-                new FriendsFeature(), Path.of("src/test/resources/golden/friends/events.txt"));
+        GoldenEvents.check(new FriendsFeature(), Path.of("src/test/resources/golden/friends/events.txt"));
     }
 }

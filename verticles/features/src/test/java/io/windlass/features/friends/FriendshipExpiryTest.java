@@ -39,9 +39,7 @@ class FriendshipExpiryTest {
     }
 
     private void befriendUntil(String time) {
-        String answer =
-                friends.call(
-                        "PUT" + FRIEND, "user_id", "ann", "friend_id", "ben", "expires_at", time);
+        String answer = friends.call("PUT" + FRIEND, "user_id", "ann", "friend_id", "ben", "expires_at", time);
         assertTrue(answer.contains("exact"), answer);
     }
 

@@ -73,14 +73,7 @@ class FriendshipModelTest {
         group.call("PUT" + USER, "user_id", "max", "name", "Max");
         for (int i = 0; i < 450; i++) {
             String friend = (i % 3 == 0 ? "z" : i % 3 == 1 ? "a" : "y") + i;
-            group.call(
-                    "PUT" + FRIEND,
-                    "user_id",
-                    "max",
-                    "friend_id",
-                    friend,
-                    "expires_at",
-                    FieldType.NULL);
+            group.call("PUT" + FRIEND, "user_id", "max", "friend_id", friend, "expires_at", FieldType.NULL);
         }
 
         Answer answer = group.call("DELETE" + USER, "user_id", "max");
@@ -95,12 +88,8 @@ class FriendshipModelTest {
         Map<String, Long> rows = new HashMap<>();
         for (LiveRun<Friends> run : group.partitions()) {
             feature.tables()
-                    .forEach(
-                            table ->
-                                    rows.merge(
-                                            table.name(),
-                                            run.tables().committed().rows(table).count(),
-                                            Long::sum));
+                    .forEach(table -> rows.merge(
+                            table.name(), run.tables().committed().rows(table).count(), Long::sum));
         }
         rows.values().removeIf(count -> count == 0);
         assertEquals(Map.of("erased-locations", 1L), rows);
@@ -119,8 +108,7 @@ class FriendshipModelTest {
             int hours = random.nextInt(4);
             long end = hours == 0 ? NEVER : now + hours * HOUR - HOUR / 2;
             side = new Side(side.precision(), Optional.of(end));
-            fields.addAll(
-                    List.of("expires_at", hours == 0 ? FieldType.NULL : Timestamps.format(end)));
+            fields.addAll(List.of("expires_at", hours == 0 ? FieldType.NULL : Timestamps.format(end)));
         }
         sides.put(List.of(user, friend), side);
         assertEquals(expected(user, friend), members(group.call("PUT" + FRIEND, fields.toArray())));
@@ -129,14 +117,13 @@ class FriendshipModelTest {
     private void expire() {
         Map<List<String>, Long> ends = new HashMap<>();
         sides.keySet().forEach(pair -> ends.put(pair, end(pair.get(0), pair.get(1))));
-        ends.forEach(
-                (pair, end) -> {
-                    if (end <= now && ends.get(List.of(pair.get(1), pair.get(0))) <= now) {
-                        sides.remove(pair);
-                    } else if (end <= now) {
-                        sides.put(pair, new Side("off", Optional.empty()));
-                    }
-                });
+        ends.forEach((pair, end) -> {
+            if (end <= now && ends.get(List.of(pair.get(1), pair.get(0))) <= now) {
+                sides.remove(pair);
+            } else if (end <= now) {
+                sides.put(pair, new Side("off", Optional.empty()));
+            }
+        });
     }
 
     private long end(String user, String friend) {
@@ -151,9 +138,7 @@ class FriendshipModelTest {
             return "not-friends";
         }
         long end = end(user, friend);
-        return sides.get(List.of(user, friend)).precision()
-                + " "
-                + (end == NEVER ? null : Timestamps.format(end));
+        return sides.get(List.of(user, friend)).precision() + " " + (end == NEVER ? null : Timestamps.format(end));
     }
 
     private void check(String user, String friend) {
@@ -175,9 +160,7 @@ class FriendshipModelTest {
         for (LiveRun<Friends> run : group.partitions()) {
             run.commitAll();
             List<Errand<Friends>> errands = new ArrayList<>();
-            run.ask(
-                    (Question<Friends>)
-                            (rows, moment) -> Lookup.done(errands::addAll, feature.errands(rows)));
+            run.ask((Question<Friends>) (rows, moment) -> Lookup.done(errands::addAll, feature.errands(rows)));
             for (Errand<Friends> errand : errands) {
                 group.submit(new Verb.Intent<>(errand.to(), errand.command()));
                 group.submit(new Verb.Intent<>(errand.from(), errand.then()));

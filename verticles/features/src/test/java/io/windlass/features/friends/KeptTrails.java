@@ -23,16 +23,10 @@ final class KeptTrails implements Trails {
 
     @Override
     public void read(
-            Id128 thing,
-            long fromNanos,
-            long toNanos,
-            int countMax,
-            Consumer<Optional<List<Location>>> onRead) {
-        onRead.accept(
-                Optional.of(
-                        steps.stream()
-                                .filter(step -> step.timeNanos() >= fromNanos)
-                                .limit(countMax)
-                                .toList()));
+            Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
+        onRead.accept(Optional.of(steps.stream()
+                .filter(step -> step.timeNanos() >= fromNanos)
+                .limit(countMax)
+                .toList()));
     }
 }

@@ -50,7 +50,9 @@ final class KnownCircles implements Circles, DeletedUser.Source {
 
     @Override
     public Collection<Shown> seenBy(Id128 friend) {
-        return all.values().stream().filter(shown -> shown.friend().equals(friend)).toList();
+        return all.values().stream()
+                .filter(shown -> shown.friend().equals(friend))
+                .toList();
     }
 
     @Override

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 class ListFriendsTest {
     private static final String LIST = "GET /v1/users/{user_id}/friends";
     private static final String FRIEND = " /v1/users/{user_id}/friends/{friend_id}";
-    private static final Pattern NAMED =
-            Pattern.compile("(?:friend_id|precision|next_cursor)\\W+(\\w+)");
+    private static final Pattern NAMED = Pattern.compile("(?:friend_id|precision|next_cursor)\\W+(\\w+)");
 
     private final CalledFeature<Friends> friends = new CalledFeature<>(new FriendsFeature());
 

@@ -29,14 +29,7 @@ class LiveFriendsTest {
         move(1, bens, 900, 900);
         move(1, bens, 20_000, 0);
         move(1, bens, 0, 100);
-        assertEquals(
-                List.of(
-                        "snapshot",
-                        "moved ben 500",
-                        "moved ben 500",
-                        "left ben far",
-                        "moved ben 100"),
-                anna.told);
+        assertEquals(List.of("snapshot", "moved ben 500", "moved ben 500", "left ben far", "moved ben 100"), anna.told);
         assertEquals(Map.of("anna", 1_000L), ben.screen);
     }
 
@@ -79,13 +72,7 @@ class LiveFriendsTest {
         town.hide("ben", "anna");
         town.pass(100);
         assertEquals(
-                List.of(
-                        "snapshot",
-                        "moved ben 100",
-                        "left ben ghost",
-                        "moved ben 200",
-                        "left ben ghost"),
-                anna.told);
+                List.of("snapshot", "moved ben 100", "left ben ghost", "moved ben 200", "left ben ghost"), anna.told);
     }
 
     @Test
@@ -151,15 +138,16 @@ class LiveFriendsTest {
 
         assertEquals(Set.of("ben", "dora"), before.keySet());
         assertEquals(before, anna.screen);
-        assertEquals(List.of(), anna.told.stream().filter(one -> one.startsWith("left")).toList());
+        assertEquals(
+                List.of(),
+                anna.told.stream().filter(one -> one.startsWith("left")).toList());
         move(1, town.desks.get(1).open(0, "cy", 10_000, cy), 0, 0);
         assertEquals(Map.of(), cy.screen, "a coarse location is not shown as an exact one");
         post(town.at("ben", 90_000, 0));
         town.hide("dora", "anna");
         town.pass(100);
         assertEquals(
-                List.of("left ben far", "left dora ghost"),
-                anna.told.subList(anna.told.size() - 2, anna.told.size()));
+                List.of("left ben far", "left dora ghost"), anna.told.subList(anna.told.size() - 2, anna.told.size()));
     }
 
     @Test

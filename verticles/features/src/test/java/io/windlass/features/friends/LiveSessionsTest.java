@@ -13,8 +13,7 @@ class LiveSessionsTest {
         LiveSession.User ann = new LiveSession.User(0, "ann", new Id128(1, 2), 0);
         LiveSessions sessions = new LiveSessions();
         for (int i = 0; i <= NUMBERS_OF_A_PLACE; i++) {
-            LiveSession session =
-                    sessions.add(number -> new LiveSession(number, ann, 1, new Phone()));
+            LiveSession session = sessions.add(number -> new LiveSession(number, ann, 1, new Phone()));
             assertNotEquals(0, session.number());
             sessions.remove(session);
         }

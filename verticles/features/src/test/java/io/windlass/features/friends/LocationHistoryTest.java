@@ -31,8 +31,7 @@ class LocationHistoryTest {
     /** The number of locations on a page of two, and where the next one begins. */
     private String page(long fromSecond) {
         LocationHistory history =
-                new LocationHistory(
-                        new UserId(0, "ann"), fromSecond * SECOND, Long.MAX_VALUE, 2, trails);
+                new LocationHistory(new UserId(0, "ann"), fromSecond * SECOND, Long.MAX_VALUE, 2, trails);
         List<Answer> answers = new ArrayList<>();
         ((Finding.Later<Friends>) history.ask(null, null)).source().accept(answers::add);
         Map<String, Object> page = Members.of(((Answer.Accepted) answers.get(0)).document());

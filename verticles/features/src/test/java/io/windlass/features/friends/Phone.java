@@ -45,13 +45,8 @@ final class Phone implements LiveClient {
 
     @Override
     public void send(SharedMessage message, String name, long tenths) {
-        byte[] user =
-                message.text(
-                        document ->
-                                Members.of(document)
-                                        .get("user")
-                                        .toString()
-                                        .getBytes(StandardCharsets.UTF_8));
+        byte[] user = message.text(
+                document -> Members.of(document).get("user").toString().getBytes(StandardCharsets.UTF_8));
         show(new String(user, StandardCharsets.UTF_8), tenths);
     }
 

@@ -25,8 +25,7 @@ class SharedPlacesTest {
             move(other, bens, metres);
             town.pass(200);
         }
-        assertEquals(
-                List.of("snapshot", "moved ben 300", "moved ben 400", "left ben far"), anna.told);
+        assertEquals(List.of("snapshot", "moved ben 300", "moved ben 400", "left ben far"), anna.told);
     }
 
     @Test

@@ -63,37 +63,25 @@ final class Town {
 
     private void addDesk(int number) {
         DeskAddress address = new DeskAddress("node", number, 7);
-        lines.add(
-                new DeskLines(
-                        circles.size(),
-                        1,
-                        (partition, batch) ->
-                                send(() -> views.get(partition).take(address, batch, nowNanos)),
-                        out -> {
-                            LiveDesk desk = new LiveDesk(circles.size(), rules, out);
-                            desks.add(desk);
-                            return desk;
-                        }));
+        lines.add(new DeskLines(
+                circles.size(),
+                1,
+                (partition, batch) -> send(() -> views.get(partition).take(address, batch, nowNanos)),
+                out -> {
+                    LiveDesk desk = new LiveDesk(circles.size(), rules, out);
+                    desks.add(desk);
+                    return desk;
+                }));
     }
 
     private ViewLines view(int partition) {
-        PositionExchange exchange =
-                new PositionExchange(
-                        positions,
-                        shown ->
-                                Optional.of(users.get(shown.user()))
-                                        .filter(user -> home(user.userId()) == partition));
-        PositionView view =
-                new PositionView(
-                        circles.get(partition),
-                        circles.get(partition),
-                        trails,
-                        exchange,
-                        rules.inactiveNanos());
+        PositionExchange exchange = new PositionExchange(
+                positions,
+                shown -> Optional.of(users.get(shown.user())).filter(user -> home(user.userId()) == partition));
+        PositionView view = new PositionView(
+                circles.get(partition), circles.get(partition), trails, exchange, rules.inactiveNanos());
         return new ViewLines(
-                view,
-                (desk, batch) ->
-                        send(() -> lines.get(desk.number()).take(partition, batch, nowNanos)));
+                view, (desk, batch) -> send(() -> lines.get(desk.number()).take(partition, batch, nowNanos)));
     }
 
     private void send(Runnable message) {
@@ -144,8 +132,7 @@ final class Town {
     /** One user is shown to another. */
     void show(String user, String friend, Precision precision) {
         users.put(key(user), new UserId(0, user));
-        circles.get(home(user))
-                .put(new Shown(key(user), key(friend), precision, Long.MAX_VALUE, Long.MAX_VALUE));
+        circles.get(home(user)).put(new Shown(key(user), key(friend), precision, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
     /** One user is not shown to another any more. */
@@ -168,9 +155,7 @@ final class Town {
         int longitude = (int) (east * UNITS / Math.cos(Math.toRadians(CENTRE.latitude())));
         return new Sighting(
                 user,
-                new Coordinates(
-                        CENTRE.latitudeUnits() + (int) (north * UNITS),
-                        CENTRE.longitudeUnits() + longitude),
+                new Coordinates(CENTRE.latitudeUnits() + (int) (north * UNITS), CENTRE.longitudeUnits() + longitude),
                 nowNanos);
     }
 
@@ -181,12 +166,8 @@ final class Town {
         return new Sighting(
                 place.user(),
                 new Coordinates(
-                        place.place().latitudeUnits()
-                                + step.latitudeUnits()
-                                - origin.latitudeUnits(),
-                        place.place().longitudeUnits()
-                                + step.longitudeUnits()
-                                - origin.longitudeUnits()),
+                        place.place().latitudeUnits() + step.latitudeUnits() - origin.latitudeUnits(),
+                        place.place().longitudeUnits() + step.longitudeUnits() - origin.longitudeUnits()),
                 to.timeNanos());
     }
 

@@ -107,8 +107,7 @@ class WalkersTest {
         }
 
         private void open(Walker walker) {
-            walker.session =
-                    town.desks.get(walker.desk).open(0, walker.name, walker.radius, walker.phone);
+            walker.session = town.desks.get(walker.desk).open(0, walker.name, walker.radius, walker.phone);
         }
 
         private void reopen(Walker walker) {

@@ -42,34 +42,24 @@ class CatalogueTest {
             if (!next.find()) {
                 return values;
             }
-            asked = Stream.concat(Stream.of(fields), Stream.of("cursor", next.group(1))).toArray();
+            asked = Stream.concat(Stream.of(fields), Stream.of("cursor", next.group(1)))
+                    .toArray();
         }
     }
 
     private String putHotel(String id, Object... more) {
         Stream<Object> fields = Stream.of("hotel_id", id, "name", "Inn", "currency", "USD");
         return house.hotel(
-                "PUT /v1/hotels/{hotel_id}", Stream.concat(fields, Stream.of(more)).toArray());
+                "PUT /v1/hotels/{hotel_id}",
+                Stream.concat(fields, Stream.of(more)).toArray());
     }
 
     private String putType(String id) {
-        return house.catalogue(
-                "PUT" + TYPE,
-                "room_type",
-                id,
-                "name",
-                "Room",
-                "rooms",
-                1L,
-                "guests",
-                1L,
-                "rate",
-                "9");
+        return house.catalogue("PUT" + TYPE, "room_type", id, "name", "Room", "rooms", 1L, "guests", 1L, "rate", "9");
     }
 
     private String draft(String email) {
-        return house.draft(
-                "2027-03-01", "2027-03-02", "guest", Map.of("name", "Bo", "email", email));
+        return house.draft("2027-03-01", "2027-03-02", "guest", Map.of("name", "Bo", "email", email));
     }
 
     @AfterEach
@@ -82,24 +72,12 @@ class CatalogueTest {
         Stream.of("h3", "a", "h2").forEach(this::putHotel);
         Stream.of("twin", "attic").forEach(this::putType);
 
-        assertEquals(
-                List.of("a", "h1", "h2", "h3"), listed("GET /v1/hotels", "hotel_id", "limit", "3"));
-        assertEquals(
-                List.of("h1", "h2", "h3"),
-                listed("GET /v1/hotels", "hotel_id", "limit", "1", "prefix", "h"));
+        assertEquals(List.of("a", "h1", "h2", "h3"), listed("GET /v1/hotels", "hotel_id", "limit", "3"));
+        assertEquals(List.of("h1", "h2", "h3"), listed("GET /v1/hotels", "hotel_id", "limit", "1", "prefix", "h"));
         assertEquals(
                 List.of("attic", "double", "twin"),
-                listed(
-                        "GET /v1/hotels/{hotel_id}/room-types",
-                        "room_type",
-                        "hotel_id",
-                        "h1",
-                        "limit",
-                        "2"));
-        has(
-                house.catalogue("GET" + TYPE, "room_type", "double"),
-                "'name':'Double'",
-                "'rate':'100.00'");
+                listed("GET /v1/hotels/{hotel_id}/room-types", "room_type", "hotel_id", "h1", "limit", "2"));
+        has(house.catalogue("GET" + TYPE, "room_type", "double"), "'name':'Double'", "'rate':'100.00'");
     }
 
     @Test
@@ -107,22 +85,18 @@ class CatalogueTest {
         house.catalogue(
                 "POST /inventory",
                 "changes",
-                List.of(
-                        Map.of(
-                                "room_type",
-                                "double",
-                                "from",
-                                "2027-03-02",
-                                "to",
-                                "2027-03-03",
-                                "rate",
-                                "150",
-                                "min_stay",
-                                2L)));
-        house.catalogue(
-                "PUT /pricing",
-                "steps",
-                List.of(Map.of("occupancy_percent", 0L, "factor_percent", 125L)));
+                List.of(Map.of(
+                        "room_type",
+                        "double",
+                        "from",
+                        "2027-03-02",
+                        "to",
+                        "2027-03-03",
+                        "rate",
+                        "150",
+                        "min_stay",
+                        2L)));
+        house.catalogue("PUT /pricing", "steps", List.of(Map.of("occupancy_percent", 0L, "factor_percent", 125L)));
 
         assertEquals(
                 List.of("100.00", "150.00", "100.00"),
@@ -193,8 +167,7 @@ class CatalogueTest {
         String list = "GET /v1/reservations";
         assertFalse(house.committed().reservations.isInMemory(new Reservation.Id(0, ids.get(1))));
         assertEquals(ids, listed(list, "reservation_id", "account_id", "ann", "limit", "2"));
-        assertEquals(
-                List.of(ids.remove(2)), listed(list, "reservation_id", "email", "cy@example.org"));
+        assertEquals(List.of(ids.remove(2)), listed(list, "reservation_id", "email", "cy@example.org"));
         assertEquals(ids, listed(list, "reservation_id", "email", "bo@EXAMPLE.org", "limit", "1"));
     }
 
@@ -238,9 +211,7 @@ class CatalogueTest {
                 List.of(
                         Map.of("name", "VAT", "percent", new BigDecimal("8.8825")),
                         Map.of("name", "City", "per_night", "2.5")));
-        has(
-                house.catalogue("GET /availability", "from", "2027-03-01", "to", "2027-03-03"),
-                "'total':'222.77'");
+        has(house.catalogue("GET /availability", "from", "2027-03-01", "to", "2027-03-03"), "'total':'222.77'");
         String id = house.draft("2027-03-01", "2027-03-03", "rooms", 2L);
         house.catalogue("DELETE /taxes");
 
@@ -249,15 +220,12 @@ class CatalogueTest {
         has(
                 house.show(id),
                 "'total':'445.53'",
-                "'subtotal':'400.00','taxes':[{'name':'VAT','amount':'35.53'},"
-                        + "{'name':'City','amount':'10.00'}]");
+                "'subtotal':'400.00','taxes':[{'name':'VAT','amount':'35.53'}," + "{'name':'City','amount':'10.00'}]");
         assertEquals("445.53", house.balance("hotel:h1"));
         has(house.change(id, "rooms", 1L), "'total':'222.77','difference':'-222.76'");
         house.cancel(id);
         assertEquals("20000.00", house.balance("ann"));
-        has(
-                house.catalogue("PUT /taxes", "taxes", List.of(Map.of("name", "VAT"))),
-                "invalid-field taxes/0");
+        has(house.catalogue("PUT /taxes", "taxes", List.of(Map.of("name", "VAT"))), "invalid-field taxes/0");
     }
 
     @Test
@@ -274,9 +242,8 @@ class CatalogueTest {
 
     @Test
     void ofTwoEditsWithOneTagTheSecondIsRefused() {
-        String tag =
-                Preconditions.tag(
-                        house.committed().hotel(new Hotel.Id(0, "h1")).orElseThrow().told());
+        String tag = Preconditions.tag(
+                house.committed().hotel(new Hotel.Id(0, "h1")).orElseThrow().told());
 
         has(putHotel("h1", "if_match", "W/" + tag), "precondition-failed");
         has(putHotel("h1", "if_match", "\"other\", " + tag), "DONE");

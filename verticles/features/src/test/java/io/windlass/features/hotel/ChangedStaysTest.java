@@ -54,27 +54,18 @@ class ChangedStaysTest {
         house.pay(id, "alice");
         house.rooms(2, "130");
         has(
-                house.act(
-                        id, "change/simulate", "check_in", "2027-03-02", "check_out", "2027-03-05"),
+                house.act(id, "change/simulate", "check_in", "2027-03-02", "check_out", "2027-03-05"),
                 "'total':'360.00','difference':'160.00'");
 
         has(
-                house.change(
-                        id,
-                        "check_in",
-                        "2027-03-02",
-                        "check_out",
-                        "2027-03-05",
-                        "account_id",
-                        "bob"),
+                house.change(id, "check_in", "2027-03-02", "check_out", "2027-03-05", "account_id", "bob"),
                 "'status':'CHANGED','total':'360.00','difference':'160.00'");
 
         assertEquals(List.of(0, 1, 1, 1, 0), house.taken(FIRST, 5));
         assertEquals("340.00", house.balance("bob"));
         house.cancel(id);
         has(house.cancel(id), "DONE", "'refund':'360.00'}");
-        assertEquals(
-                List.of("500.00", "500.00"), List.of(house.balance("alice"), house.balance("bob")));
+        assertEquals(List.of("500.00", "500.00"), List.of(house.balance("alice"), house.balance("bob")));
         assertEquals(List.of(0, 0, 0, 0, 0), house.taken(FIRST, 5));
     }
 
@@ -85,37 +76,16 @@ class ChangedStaysTest {
         house.catalogue(
                 "POST /inventory",
                 "changes",
-                List.of(
-                        Map.of(
-                                "room_type",
-                                "double",
-                                "from",
-                                FIRST,
-                                "to",
-                                "2027-03-02",
-                                "min_stay",
-                                2L,
-                                "stop_sell",
-                                true)));
+                List.of(Map.of(
+                        "room_type", "double", "from", FIRST, "to", "2027-03-02", "min_stay", 2L, "stop_sell", true)));
 
-        has(
-                house.change(id, "check_out", "2027-03-08", "account_id", "alice"),
-                "insufficient-funds");
+        has(house.change(id, "check_out", "2027-03-08", "account_id", "alice"), "insufficient-funds");
         has(house.change(id, "check_out", "2027-03-10", "account_id", "alice"), "sold-out");
         has(house.change(id, "check_out", "2027-03-04"), "invalid-field account_id");
         has(house.change(id, "check_out", "2027-03-02"), "min_stay");
         has(house.change(id, "rooms", 2L, "account_id", "bob"), "stop_sell");
         has(house.change(id, "check_in", "2027-01-14"), "invalid-stay");
-        has(
-                house.change(
-                        id,
-                        "check_out",
-                        "2027-03-04",
-                        "account_id",
-                        "bob",
-                        "expected_total",
-                        "299"),
-                "price-changed");
+        has(house.change(id, "check_out", "2027-03-04", "account_id", "bob", "expected_total", "299"), "price-changed");
 
         has(house.show(id), "'status':'PAID'", "'check_out':'2027-03-03'", "'total':'200.00'");
         assertEquals(List.of(1, 1, 0, 0), house.taken(FIRST, 4));
@@ -171,20 +141,13 @@ class ChangedStaysTest {
 
         house.change(id, "check_in", "2027-03-02");
 
-        has(
-                desk.news(house.committed()).stream().map(JsonText::of).toList().toString(),
-                "'op':'moved'",
-                "'rooms':0");
+        has(desk.news(house.committed()).stream().map(JsonText::of).toList().toString(), "'op':'moved'", "'rooms':0");
     }
 
     @Test
     void aDifferenceIsPaidByCardAndRefundedToIt() {
         payByCard();
-        has(
-                house.change(id, "rooms", 2L, "return_url", URL),
-                "PENDING",
-                "checkout_url",
-                id + "-c1");
+        has(house.change(id, "rooms", 2L, "return_url", URL), "PENDING", "checkout_url", id + "-c1");
         has(house.show(id), "'total':'200.00'", "pending_change");
 
         house.card(id + "-c1", "pays");
@@ -211,16 +174,7 @@ class ChangedStaysTest {
     void aCardThatIsChargedForAnAbandonedChangeIsRefunded() {
         house.pay(id, "alice");
         house.change(id, "rooms", 2L, "return_url", URL);
-        house.only(
-                House.ACTION + "change",
-                "reservation_id",
-                id,
-                "change_id",
-                "b",
-                "rooms",
-                2L,
-                "account_id",
-                "bob");
+        house.only(House.ACTION + "change", "reservation_id", id, "change_id", "b", "rooms", 2L, "account_id", "bob");
 
         house.chargeUnheard(id + "-c1");
 
@@ -318,9 +272,7 @@ class ChangedStaysTest {
         house.cancel(id);
         house.pass(Duration.ofHours(1));
 
-        assertEquals(
-                List.of("1000.00", "0.00"),
-                List.of(house.balance("bob"), house.balance("hotel:h1")));
+        assertEquals(List.of("1000.00", "0.00"), List.of(house.balance("bob"), house.balance("hotel:h1")));
         has(house.show(id), "'refund':'500.00','refund_status':'SUCCEEDED'");
         has(house.hotel("GET /v1/reservations/stuck"), "'reservations':[]");
     }

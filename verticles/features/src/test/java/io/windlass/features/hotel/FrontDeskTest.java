@@ -62,12 +62,7 @@ class FrontDeskTest {
     @Test
     void aCardThatIsChargedAfterTheWalletIsRefunded() {
         house.payOnline(id);
-        house.payment(
-                "POST /sandbox/payments/{payment_id}/pay",
-                "payment_id",
-                id + "-1",
-                "card",
-                "times_out");
+        house.payment("POST /sandbox/payments/{payment_id}/pay", "payment_id", id + "-1", "card", "times_out");
 
         house.pay(id, "alice");
         house.payments(Duration.ofSeconds(3));
@@ -145,11 +140,7 @@ class FrontDeskTest {
         house.act(id, "check-out");
 
         assertEquals(
-                List.of(
-                        "reservation.paid",
-                        "reservation.changed",
-                        "reservation.checked_in",
-                        "reservation.checked_out"),
+                List.of("reservation.paid", "reservation.changed", "reservation.checked_in", "reservation.checked_out"),
                 house.committed().tidings.due(Long.MAX_VALUE - 1, 10).stream()
                         .map(Tidings::event)
                         .toList());

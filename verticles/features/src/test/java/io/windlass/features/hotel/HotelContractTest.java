@@ -19,16 +19,12 @@ import org.junit.jupiter.api.Test;
 
 class HotelContractTest {
     private static final String OPENING = "(?<=PUT ).*(hotel_id|room_type).";
-    private static final List<String> CHOICES =
-            List.of(
-                    "/v1/hotels.*",
-                    OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
-                    OPENING
-                            + "|(?<=PUT ).*taxes"
-                            + "|.*/(draft|change|change/simulate|availability|refund)");
+    private static final List<String> CHOICES = List.of(
+            "/v1/hotels.*",
+            OPENING + "|/v1/reservations(/draft|/[^/]*|.*/cancel)?",
+            OPENING + "|(?<=PUT ).*taxes" + "|.*/(draft|change|change/simulate|availability|refund)");
     private static final String PAID_EVENTS =
-            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*"
-                    + "|ChangePaying|CancelledInParts|AttendanceNoted";
+            "(Confirmed|Restored) hotel|.*Settled|.*Refund.*|Card.*" + "|ChangePaying|CancelledInParts|AttendanceNoted";
     private static final String PAID_ANSWERS =
             ".*(_status|/stuck|movements|pending_change|/check-|/no-show|/refund PENDING).*"
                     + "|.*/change( PENDING|.*(payment_id|checkout_url))";
@@ -72,8 +68,7 @@ class HotelContractTest {
         Set<String> events = new TreeSet<>();
         feature.events().forEach(type -> events.add(type.name()));
         events.removeIf(name -> name.matches(PAID_EVENTS));
-        Set<String> answers =
-                FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
+        Set<String> answers = FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
         for (int seed = 1; seed <= 90 && !(events.isEmpty() && answers.isEmpty()); seed++) {
             String chosen = CHOICES.get(seed % CHOICES.size());
             events.removeAll(FeatureContract.eventsMet(feature, chosen, seed, 900));

@@ -73,9 +73,7 @@ class HotelProperties {
         house.catalogue(
                 "PUT /taxes",
                 "taxes",
-                List.of(
-                        Map.of("name", "VAT", "percent", 5L),
-                        Map.of("name", "City", "per_night", "2")));
+                List.of(Map.of("name", "VAT", "percent", 5L), Map.of("name", "City", "per_night", "2")));
         for (int i = 0; i < STEPS; i++) {
             int dice = random.nextInt(14);
             if (dice < 4) {
@@ -90,16 +88,14 @@ class HotelProperties {
                 change();
             }
             assertEquals(
-                    IntStream.range(0, NIGHTS).mapToObj(this::taken).toList(),
-                    house.taken(FIRST.toString(), NIGHTS));
+                    IntStream.range(0, NIGHTS).mapToObj(this::taken).toList(), house.taken(FIRST.toString(), NIGHTS));
         }
-        model.forEach(
-                (id, one) ->
-                        assertTrue(
-                                house.show(id).contains("\"status\":\"" + one.status + "\""),
-                                () -> one.status + " is " + house.show(id)));
+        model.forEach((id, one) -> assertTrue(
+                house.show(id).contains("\"status\":\"" + one.status + "\""),
+                () -> one.status + " is " + house.show(id)));
         GUESTS.forEach(guest -> assertEquals(money.get(guest) + ".00", house.balance(guest)));
-        int paid = GUESTS.size() * MONEY - money.values().stream().mapToInt(one -> one).sum();
+        int paid = GUESTS.size() * MONEY
+                - money.values().stream().mapToInt(one -> one).sum();
         assertEquals(paid + ".00", house.balance("hotel:h1"));
         house.checkReplay();
     }
@@ -118,10 +114,7 @@ class HotelProperties {
 
     private boolean fits(Booked wish, Booked old) {
         return IntStream.range(wish.from, wish.to)
-                .allMatch(
-                        night ->
-                                taken(night) - (old.holds(night) ? old.rooms : 0) + wish.rooms
-                                        <= ROOMS);
+                .allMatch(night -> taken(night) - (old.holds(night) ? old.rooms : 0) + wish.rooms <= ROOMS);
     }
 
     /** Lets {@code guest} pay what is missing of {@code units}, or refunds the newest payers. */
@@ -140,46 +133,41 @@ class HotelProperties {
     }
 
     private void change() {
-        any(
-                (id, one) -> {
-                    Booked wish = wish();
-                    String guest = GUESTS.get(random.nextInt(GUESTS.size()));
-                    String answer =
-                            house.change(
-                                    id,
-                                    "check_in",
-                                    FIRST.plusDays(wish.from).toString(),
-                                    "check_out",
-                                    FIRST.plusDays(wish.to).toString(),
-                                    "rooms",
-                                    (long) wish.rooms,
-                                    "account_id",
-                                    guest);
-                    boolean isChanged =
-                            one.holds(one.from)
-                                    && fits(wish, one)
-                                    && (one.status.equals("DRAFT")
-                                            || settle(one, wish.units(), guest));
-                    assertEquals(isChanged, answer.contains("CHANGED"), answer);
-                    if (isChanged) {
-                        one.from = wish.from;
-                        one.to = wish.to;
-                        one.rooms = wish.rooms;
-                    }
-                });
+        any((id, one) -> {
+            Booked wish = wish();
+            String guest = GUESTS.get(random.nextInt(GUESTS.size()));
+            String answer = house.change(
+                    id,
+                    "check_in",
+                    FIRST.plusDays(wish.from).toString(),
+                    "check_out",
+                    FIRST.plusDays(wish.to).toString(),
+                    "rooms",
+                    (long) wish.rooms,
+                    "account_id",
+                    guest);
+            boolean isChanged = one.holds(one.from)
+                    && fits(wish, one)
+                    && (one.status.equals("DRAFT") || settle(one, wish.units(), guest));
+            assertEquals(isChanged, answer.contains("CHANGED"), answer);
+            if (isChanged) {
+                one.from = wish.from;
+                one.to = wish.to;
+                one.rooms = wish.rooms;
+            }
+        });
     }
 
     private void draft() {
         Booked wish = wish();
         boolean fits = fits(wish, new Booked(0, 0, 0));
-        String id =
-                house.draft(
-                        FIRST.plusDays(wish.from).toString(),
-                        FIRST.plusDays(wish.to).toString(),
-                        "rooms",
-                        (long) wish.rooms,
-                        "hold_seconds",
-                        HOLD_SECONDS);
+        String id = house.draft(
+                FIRST.plusDays(wish.from).toString(),
+                FIRST.plusDays(wish.to).toString(),
+                "rooms",
+                (long) wish.rooms,
+                "hold_seconds",
+                HOLD_SECONDS);
         assertEquals(fits ? "h1" : "sold-out", id.split("[: ]", 2)[0]);
         if (fits) {
             model.put(id, wish);
@@ -187,31 +175,28 @@ class HotelProperties {
     }
 
     private void pay() {
-        any(
-                (id, one) -> {
-                    String guest = GUESTS.get(random.nextInt(GUESTS.size()));
-                    house.pay(id, guest);
-                    if (one.status.equals("DRAFT") && settle(one, one.units(), guest)) {
-                        one.status = "PAID";
-                    }
-                });
+        any((id, one) -> {
+            String guest = GUESTS.get(random.nextInt(GUESTS.size()));
+            house.pay(id, guest);
+            if (one.status.equals("DRAFT") && settle(one, one.units(), guest)) {
+                one.status = "PAID";
+            }
+        });
     }
 
     private void cancel() {
-        any(
-                (id, one) -> {
-                    house.cancel(id);
-                    settle(one, 0, GUESTS.get(0));
-                    one.status = one.status.equals("EXPIRED") ? one.status : "CANCELLED";
-                });
+        any((id, one) -> {
+            house.cancel(id);
+            settle(one, 0, GUESTS.get(0));
+            one.status = one.status.equals("EXPIRED") ? one.status : "CANCELLED";
+        });
     }
 
     private void pause() {
         house.called().pass(PAUSE);
         for (Booked one : model.values()) {
             one.pauses++;
-            one.status =
-                    one.status.equals("DRAFT") && one.pauses >= PAUSES ? "EXPIRED" : one.status;
+            one.status = one.status.equals("DRAFT") && one.pauses >= PAUSES ? "EXPIRED" : one.status;
         }
     }
 

@@ -23,9 +23,7 @@ class HotelTest {
     void theLastRoomIsSoldOnce() {
         house.draft(FIRST, FOURTH);
         house.draft(THIRD, FOURTH);
-        assertEquals(
-                "sold-out {\"date\":\"2027-03-03\",\"rooms_left\":0}",
-                house.draft("2027-03-02", "2027-03-05"));
+        assertEquals("sold-out {\"date\":\"2027-03-03\",\"rooms_left\":0}", house.draft("2027-03-02", "2027-03-05"));
         assertTrue(house.draft(FIRST, THIRD).startsWith("h1:"), "a free room is not sold");
     }
 
@@ -41,19 +39,9 @@ class HotelTest {
     void aHotelSellsMoreRoomsThanItHas() {
         house.rooms(20, "100");
         String put = "PUT /v1/hotels/{hotel_id}";
-        assertTrue(
-                house.hotel(put, "hotel_id", "h1", "name", "Quay", "currency", "USD")
-                        .contains("\"overbooking_percent\":0"));
-        house.hotel(
-                put,
-                "hotel_id",
-                "h1",
-                "name",
-                "Harbour",
-                "currency",
-                "USD",
-                "overbooking_percent",
-                FieldType.NULL);
+        assertTrue(house.hotel(put, "hotel_id", "h1", "name", "Quay", "currency", "USD")
+                .contains("\"overbooking_percent\":0"));
+        house.hotel(put, "hotel_id", "h1", "name", "Harbour", "currency", "USD", "overbooking_percent", FieldType.NULL);
         assertTrue(house.draft(FIRST, THIRD, "rooms", 22L).startsWith("h1:"));
         assertTrue(house.draft(FIRST, THIRD).startsWith("sold-out"));
     }
@@ -74,9 +62,7 @@ class HotelTest {
     void theSecondClickGetsTheFirstAnswer() {
         String first = house.draft(FIRST, THIRD, "idempotency_key", "click-1");
         assertEquals(first, house.draft(FIRST, THIRD, "idempotency_key", "click-1"));
-        assertTrue(
-                house.draft(FIRST, FOURTH, "idempotency_key", "click-1")
-                        .startsWith("idempotency-mismatch"));
+        assertTrue(house.draft(FIRST, FOURTH, "idempotency_key", "click-1").startsWith("idempotency-mismatch"));
         assertTrue(availability().contains("\"rooms_left\":1,"));
     }
 
@@ -87,17 +73,16 @@ class HotelTest {
         change(Map.of("rate", "150.00", "min_stay", 2L, "from", FIRST, "to", "2028-03-01"));
         assertEquals(12, house.committed().nights.blocks.count());
 
-        String answer =
-                house.hotel(
-                        "DELETE /v1/hotels/{hotel_id}/room-types/{room_type}/inventory",
-                        "hotel_id",
-                        "h1",
-                        "room_type",
-                        "double",
-                        "from",
-                        FIRST,
-                        "to",
-                        "2028-03-01");
+        String answer = house.hotel(
+                "DELETE /v1/hotels/{hotel_id}/room-types/{room_type}/inventory",
+                "hotel_id",
+                "h1",
+                "room_type",
+                "double",
+                "from",
+                FIRST,
+                "to",
+                "2028-03-01");
 
         assertEquals("DONE {\"hotel_id\":\"h1\",\"nights\":366}", answer);
         assertEquals(before, availability());
@@ -108,9 +93,7 @@ class HotelTest {
     void nightsHaveTermsOfTheirOwn() {
         change(Map.of("rate", "150.00", "rooms", 1L, "min_stay", 2L));
         assertTrue(availability().contains("\"rooms_left\":1,\"total\":\"400.00\""));
-        assertEquals(
-                "restricted {\"rule\":\"min_stay\",\"date\":\"2027-03-01\"}",
-                house.draft(FIRST, "2027-03-02"));
+        assertEquals("restricted {\"rule\":\"min_stay\",\"date\":\"2027-03-01\"}", house.draft(FIRST, "2027-03-02"));
         change(Map.of("closed_to_departure", true));
         assertTrue(house.draft(FIRST, "2027-03-02").contains("closed_to_departure"));
         change(Map.of("stop_sell", true));
@@ -119,23 +102,14 @@ class HotelTest {
 
     @Test
     void aBatchOfNightsIsAllOrNone() {
-        String answer =
-                house.hotel(
-                        "POST /v1/hotels/{hotel_id}/inventory",
-                        "hotel_id",
-                        "h1",
-                        "changes",
-                        List.of(
-                                Map.of(
-                                        "room_type",
-                                        "double",
-                                        "from",
-                                        FIRST,
-                                        "to",
-                                        THIRD,
-                                        "rate",
-                                        "9"),
-                                Map.of("room_type", "suite", "from", FIRST, "to", THIRD)));
+        String answer = house.hotel(
+                "POST /v1/hotels/{hotel_id}/inventory",
+                "hotel_id",
+                "h1",
+                "changes",
+                List.of(
+                        Map.of("room_type", "double", "from", FIRST, "to", THIRD, "rate", "9"),
+                        Map.of("room_type", "suite", "from", FIRST, "to", THIRD)));
         assertEquals("room-type-not-found {\"room_type\":\"suite\"}", answer);
         assertTrue(availability().contains("\"total\":\"300.00\""));
     }
@@ -179,25 +153,12 @@ class HotelTest {
     }
 
     private void change(Map<String, Object> terms) {
-        Map<String, Object> change =
-                new TreeMap<>(Map.of("room_type", "double", "from", FIRST, "to", THIRD));
+        Map<String, Object> change = new TreeMap<>(Map.of("room_type", "double", "from", FIRST, "to", THIRD));
         change.putAll(terms);
-        house.hotel(
-                "POST /v1/hotels/{hotel_id}/inventory",
-                "hotel_id",
-                "h1",
-                "changes",
-                List.of(change));
+        house.hotel("POST /v1/hotels/{hotel_id}/inventory", "hotel_id", "h1", "changes", List.of(change));
     }
 
     private String availability() {
-        return house.hotel(
-                "GET /v1/hotels/{hotel_id}/availability",
-                "hotel_id",
-                "h1",
-                "from",
-                FIRST,
-                "to",
-                FOURTH);
+        return house.hotel("GET /v1/hotels/{hotel_id}/availability", "hotel_id", "h1", "from", FIRST, "to", FOURTH);
     }
 }

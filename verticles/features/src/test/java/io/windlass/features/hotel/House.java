@@ -28,14 +28,13 @@ import java.util.stream.Stream;
 /** Hotels, payments and a wallet in one partition, spoken to through their endpoints. */
 final class House {
     private static final AtomicLong TOKENS = new AtomicLong();
-    private static final PaymentSettings PAYMENTS =
-            new PaymentSettings(
-                    () -> "http://localhost:8080",
-                    "",
-                    Set.of(),
-                    PaymentSettings.Stripe.NONE,
-                    Optional.empty(),
-                    TOKENS::incrementAndGet);
+    private static final PaymentSettings PAYMENTS = new PaymentSettings(
+            () -> "http://localhost:8080",
+            "",
+            Set.of(),
+            PaymentSettings.Stripe.NONE,
+            Optional.empty(),
+            TOKENS::incrementAndGet);
     private static final HotelFeature HOTEL = new HotelFeature(PAYMENTS, 0);
     private static final WalletFeature WALLET = new WalletFeature();
     private static final Pattern MADE = Pattern.compile("\"reservation_id\":\"([^\"]+)\"");
@@ -57,7 +56,8 @@ final class House {
     private record Bank<W>(Feature<W> feature, CalledFeature<W> called, W committed) {
         static <W> Bank<W> of(Feature<W> feature) {
             CalledFeature<W> called = new CalledFeature<>(feature);
-            return new Bank<>(feature, called, feature.state(called.live().tables().committed()));
+            return new Bank<>(
+                    feature, called, feature.state(called.live().tables().committed()));
         }
 
         void take(List<Command<W>> messages) {
@@ -117,14 +117,7 @@ final class House {
     }
 
     private void open(String accountId, String kind) {
-        bank(
-                "PUT /v1/accounts/{account_id}",
-                "account_id",
-                accountId,
-                "kind",
-                kind,
-                "currency",
-                "USD");
+        bank("PUT /v1/accounts/{account_id}", "account_id", accountId, "kind", kind, "currency", "USD");
     }
 
     /** Calls the hotels, then carries messages until none is left. */
@@ -161,8 +154,7 @@ final class House {
     }
 
     String payOnline(String id) {
-        return hotel(
-                "POST /v1/reservations", "reservation_id", id, "return_url", "http://127.0.0.1/");
+        return hotel("POST /v1/reservations", "reservation_id", id, "return_url", "http://127.0.0.1/");
     }
 
     /** Calls the payment system, then carries messages until none is left. */
@@ -226,16 +218,14 @@ final class House {
     /** Fails unless {@code answer} contains all parts, which have ' for quotes. */
     static void has(String answer, String... parts) {
         for (String part : parts) {
-            assertTrue(
-                    answer.contains(part.replace('\'', '"')), () -> part + " is not in " + answer);
+            assertTrue(answer.contains(part.replace('\'', '"')), () -> part + " is not in " + answer);
         }
     }
 
     /** Calls a path below the hotel, such as {@code GET /taxes}. */
     String catalogue(String endpoint, Object... fields) {
         String[] words = (endpoint + " ").split(" ", -1);
-        return hotel(
-                words[0] + " /v1/hotels/{hotel_id}" + words[1], with("hotel_id", "h1", fields));
+        return hotel(words[0] + " /v1/hotels/{hotel_id}" + words[1], with("hotel_id", "h1", fields));
     }
 
     /** Posts an action of a reservation. */
@@ -257,12 +247,7 @@ final class House {
     }
 
     void simulate(String payment, String event) {
-        payment(
-                "POST /sandbox/payments/{payment_id}/simulate",
-                "payment_id",
-                payment,
-                "event",
-                event);
+        payment("POST /sandbox/payments/{payment_id}/simulate", "payment_id", payment, "event", event);
         payments(Duration.ofSeconds(3));
     }
 
@@ -286,8 +271,7 @@ final class House {
 
     /** Charges a card before the messages that wait are carried. */
     void chargeUnheard(String payment) {
-        payments.called.call(
-                "POST /sandbox/payments/{payment_id}/pay", "payment_id", payment, "card", "pays");
+        payments.called.call("POST /sandbox/payments/{payment_id}/pay", "payment_id", payment, "card", "pays");
         payments(Duration.ofSeconds(3));
     }
 

@@ -19,12 +19,7 @@ class OnlineStaysTest {
     private final String draft = house.draft("2027-03-01", "2027-03-03");
 
     private void card(String card) {
-        house.payment(
-                "POST /sandbox/payments/{payment_id}/pay",
-                "payment_id",
-                draft + "-1",
-                "card",
-                card);
+        house.payment("POST /sandbox/payments/{payment_id}/pay", "payment_id", draft + "-1", "card", card);
     }
 
     private String payment() {
@@ -58,9 +53,7 @@ class OnlineStaysTest {
         house.payments(Duration.ofSeconds(3));
         house.cancel(draft);
         assertEquals(
-                "DONE {\"reservation_id\":\""
-                        + draft
-                        + "\",\"status\":\"CANCELLED\",\"refund\":\"200.00\"}",
+                "DONE {\"reservation_id\":\"" + draft + "\",\"status\":\"CANCELLED\",\"refund\":\"200.00\"}",
                 house.cancel(draft));
         assertTrue(payment().contains("\"refunded\":\"200.00\""), payment());
     }
@@ -79,12 +72,7 @@ class OnlineStaysTest {
     }
 
     private void simulate(String event) {
-        house.payment(
-                "POST /sandbox/payments/{payment_id}/simulate",
-                "payment_id",
-                draft + "-1",
-                "event",
-                event);
+        house.payment("POST /sandbox/payments/{payment_id}/simulate", "payment_id", draft + "-1", "event", event);
         house.payments(Duration.ofSeconds(3));
     }
 
@@ -107,22 +95,15 @@ class OnlineStaysTest {
         house.payments(Duration.ofSeconds(3));
         house.cancel(draft);
 
-        List<String> announced =
-                NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
-                        .map(
-                                effect ->
-                                        JsonText.of(
-                                                WebhooksFeature.call((Announcement) effect.call())
-                                                        .body()))
-                        .toList();
+        List<String> announced = NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
+                .map(effect -> JsonText.of(
+                        WebhooksFeature.call((Announcement) effect.call()).body()))
+                .toList();
 
         assertEquals(2, announced.size());
         for (String event : List.of("reservation.paid", "reservation.cancelled")) {
             String name = "\"event\":\"" + event;
-            assertTrue(
-                    announced.stream()
-                            .anyMatch(body -> body.contains(name) && body.contains(draft)),
-                    event);
+            assertTrue(announced.stream().anyMatch(body -> body.contains(name) && body.contains(draft)), event);
         }
     }
 
@@ -134,8 +115,7 @@ class OnlineStaysTest {
         house.payments(Duration.ofSeconds(3));
         house.payment(simulate, "payment_id", draft + "-1", "event", "refunds_fail");
         house.cancel(draft);
-        assertTrue(
-                house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"FAILED\""));
+        assertTrue(house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"FAILED\""));
         house.payment(simulate, "payment_id", draft + "-1", "event", "refunds_succeed");
         house.cancel(draft);
         assertTrue(house.show(draft).contains("\"refund_status\":\"SUCCEEDED\""));

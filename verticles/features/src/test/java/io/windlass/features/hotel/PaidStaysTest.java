@@ -60,8 +60,7 @@ class PaidStaysTest {
         house.called().pass(Duration.ofSeconds(5));
         assertEquals(
                 "payment-pending {}",
-                house.only(
-                        "POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft));
+                house.only("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft));
         house.carry();
         assertTrue(house.show(draft).contains("\"status\":\"PAID\""));
     }
@@ -70,20 +69,12 @@ class PaidStaysTest {
     void aCancelledStayGivesMoneyAndRoomsBack() {
         String draft = house.draft(FIRST, THIRD, "rooms", 1L);
         house.pay(draft, "alice");
-        String dry =
-                house.hotel(
-                        "POST /v1/reservations/{reservation_id}/cancel",
-                        "reservation_id",
-                        draft,
-                        "dry_run",
-                        "true");
+        String dry = house.hotel(
+                "POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft, "dry_run", "true");
         assertTrue(dry.contains("\"status\":\"PAID\",\"refund\":\"200.00\""), dry);
         house.cancel(draft);
         assertEquals(
-                "DONE {\"reservation_id\":\""
-                        + draft
-                        + "\",\"status\":\"CANCELLED\","
-                        + "\"refund\":\"200.00\"}",
+                "DONE {\"reservation_id\":\"" + draft + "\",\"status\":\"CANCELLED\"," + "\"refund\":\"200.00\"}",
                 house.cancel(draft));
         assertEquals("250.00", house.balance("alice"));
         assertEquals("0.00", house.balance("hotel:h1"));
@@ -123,8 +114,7 @@ class PaidStaysTest {
         freeze("freeze", "direction", "credit");
         house.cancel(draft);
         assertEquals("50.00", house.balance("alice"));
-        assertTrue(
-                house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"OPEN\""));
+        assertTrue(house.hotel("GET /v1/reservations/stuck").contains("\"refund_status\":\"OPEN\""));
         freeze("unfreeze");
         house.called().pass(Duration.ofSeconds(1));
         house.called().pass(Duration.ofMinutes(1));
@@ -141,8 +131,7 @@ class PaidStaysTest {
         house.pay(cheap, "alice");
         house.pay(dear, "bob");
         house.rooms(1, "100.00");
-        String day =
-                house.hotel("GET /v1/hotels/{hotel_id}/arrivals", "hotel_id", "h1", "date", FIRST);
+        String day = house.hotel("GET /v1/hotels/{hotel_id}/arrivals", "hotel_id", "h1", "date", FIRST);
         String moved = day.substring(day.indexOf("over_capacity"));
         assertTrue(day.contains(dear) && moved.contains(cheap) && !moved.contains(dear), day);
     }
@@ -162,21 +151,14 @@ class PaidStaysTest {
 
     private List<String> heard(DeskWatcher desk) {
         return desk.news(house.committed()).stream()
-                .map(
-                        one ->
-                                one instanceof DeskWatcher.Sum sum
-                                        ? "night " + sum.rooms()
-                                        : ((DeskWatcher.News) one).status().name())
+                .map(one -> one instanceof DeskWatcher.Sum sum
+                        ? "night " + sum.rooms()
+                        : ((DeskWatcher.News) one).status().name())
                 .toList();
     }
 
     private String dryRun(String id) {
-        return house.hotel(
-                "POST /v1/reservations/{reservation_id}/cancel",
-                "reservation_id",
-                id,
-                "dry_run",
-                "true");
+        return house.hotel("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", id, "dry_run", "true");
     }
 
     private void freeze(String action, Object... fields) {

@@ -24,8 +24,7 @@ class PastStaysTest {
     private final House house = House.with(5, "20000.00", "ann");
 
     private void rate(String from, String to, String rate) {
-        Map<String, String> change =
-                Map.of("room_type", "double", "from", from, "to", to, "rate", rate);
+        Map<String, String> change = Map.of("room_type", "double", "from", from, "to", to, "rate", rate);
         house.hotel("POST " + HOTEL + "inventory", "hotel_id", "h1", "changes", List.of(change));
     }
 
@@ -33,14 +32,7 @@ class PastStaysTest {
         return List.of(
                 house.hotel("GET " + HOTEL + "reservations", "hotel_id", "h1", "date", date),
                 house.hotel("GET " + HOTEL + "arrivals", "hotel_id", "h1", "date", date),
-                house.hotel(
-                        "GET " + HOTEL + "availability",
-                        "hotel_id",
-                        "h1",
-                        "from",
-                        date,
-                        "to",
-                        "2027-04-10"));
+                house.hotel("GET " + HOTEL + "availability", "hotel_id", "h1", "from", date, "to", "2027-04-10"));
     }
 
     private void passAYear() {
@@ -56,8 +48,7 @@ class PastStaysTest {
         house.pay(house.draft("2027-03-01", "2027-03-02"), "ann");
         house.pay(house.draft("2027-02-26", "2027-03-02"), "ann");
         house.cancel(house.draft("2027-03-01", "2027-03-04"));
-        List<String> days =
-                List.of("2027-01-31", "2027-02-01", "2027-02-26", "2027-03-01", "2027-03-02");
+        List<String> days = List.of("2027-01-31", "2027-02-01", "2027-02-26", "2027-03-01", "2027-03-02");
         List<List<String>> before = days.stream().map(this::desk).toList();
         String shown = house.show(first);
 
@@ -109,19 +100,16 @@ class PastStaysTest {
         Map<Night.Id, Night> model = new HashMap<>();
         for (int i = 0; i < 200; i++) {
             LocalDate date = block.id().end().minusDays(1L + random.nextInt(32));
-            Night night =
-                    new Night(
-                            new Night.Id(1, date),
-                            (int) edge(random, 2_000_000),
-                            new Night.Terms(
-                                    Optional.of(edge(random, OwnerCommand.RATE_MAX))
-                                            .filter(any -> random.nextBoolean()),
-                                    Optional.of((int) edge(random, 1_000_000))
-                                            .filter(any -> random.nextBoolean()),
-                                    1 + (int) edge(random, Stay.NIGHTS_MAX - 1),
-                                    random.nextBoolean(),
-                                    random.nextBoolean(),
-                                    random.nextBoolean()));
+            Night night = new Night(
+                    new Night.Id(1, date),
+                    (int) edge(random, 2_000_000),
+                    new Night.Terms(
+                            Optional.of(edge(random, OwnerCommand.RATE_MAX)).filter(any -> random.nextBoolean()),
+                            Optional.of((int) edge(random, 1_000_000)).filter(any -> random.nextBoolean()),
+                            1 + (int) edge(random, Stay.NIGHTS_MAX - 1),
+                            random.nextBoolean(),
+                            random.nextBoolean(),
+                            random.nextBoolean()));
             model.put(night.id(), night);
             block = block.with(List.of(night));
             for (Night known : model.values()) {

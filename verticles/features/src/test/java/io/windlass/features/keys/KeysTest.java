@@ -19,15 +19,10 @@ import org.junit.jupiter.api.Test;
 
 class KeysTest {
     private int drawn;
-    private final KeysFeature feature =
-            new KeysFeature(
-                    () -> {
-                        drawn++;
-                        return new KeysFeature.Drawn(
-                                "%016x".formatted(drawn),
-                                "secret-" + drawn,
-                                "%064x".formatted(drawn));
-                    });
+    private final KeysFeature feature = new KeysFeature(() -> {
+        drawn++;
+        return new KeysFeature.Drawn("%016x".formatted(drawn), "secret-" + drawn, "%064x".formatted(drawn));
+    });
     private final CalledFeature<Keys> called = new CalledFeature<>(feature);
 
     @Test
@@ -41,38 +36,30 @@ class KeysTest {
 
         assertFalse(called.call("GET /v1/keys").contains("secret"));
         assertFalse(
-                called.live().log().stream()
-                        .anyMatch(entry -> new String(entry.bytes(), UTF_8).contains("secret")));
+                called.live().log().stream().anyMatch(entry -> new String(entry.bytes(), UTF_8).contains("secret")));
     }
 
     @Test
     void aKeyPassesOnOnlyItsOwnRightsTenantAndLifetime() {
-        Principal maker =
-                new Principal(
-                        Principal.Kind.KEY,
-                        2,
-                        "m",
-                        List.of(
-                                new Grant("keys", Scope.WRITE, ""),
-                                new Grant("queue", Scope.WRITE, "logs-")),
-                        Optional.empty(),
-                        5_000);
+        Principal maker = new Principal(
+                Principal.Kind.KEY,
+                2,
+                "m",
+                List.of(new Grant("keys", Scope.WRITE, ""), new Grant("queue", Scope.WRITE, "logs-")),
+                Optional.empty(),
+                5_000);
         Optional<Long> inTime = Optional.of(5_000_000_000L);
 
         assertEquals("", refused(maker, "queue:write:logs-eu", inTime, Optional.empty()));
         assertEquals("grants/0", refused(maker, "queue:write", inTime, Optional.empty()));
         assertEquals("grants/0", refused(maker, "operate", inTime, Optional.empty()));
         assertEquals("tenant", refused(maker, "queue:write:logs-", inTime, Optional.of(0L)));
-        assertEquals(
-                "expires_at",
-                refused(maker, "queue:write:logs-", Optional.empty(), Optional.of(2L)));
+        assertEquals("expires_at", refused(maker, "queue:write:logs-", Optional.empty(), Optional.of(2L)));
     }
 
-    private static String refused(
-            Principal maker, String grant, Optional<Long> end, Optional<Long> tenant) {
+    private static String refused(Principal maker, String grant, Optional<Long> end, Optional<Long> tenant) {
         Read<StoredKey> row =
-                new NewKey("k", List.of(grant), end, tenant)
-                        .row(maker, new KeysFeature.Drawn("i", "t", "h"));
+                new NewKey("k", List.of(grant), end, tenant).row(maker, new KeysFeature.Drawn("i", "t", "h"));
         return row instanceof Read.Bad<StoredKey> bad ? bad.why().field() : "";
     }
 
@@ -82,12 +69,10 @@ class KeysTest {
         String id = "%016x".formatted(1);
         String expire = "POST /v1/keys/{key_id}/expire";
 
-        assertTrue(
-                called.call(expire, "key_id", id, "expires_at", "2100-01-01T00:00:00Z")
-                        .contains("2100-01-01"));
-        assertTrue(
-                called.call(expire, "key_id", id, "expires_at", "2101-01-01T00:00:00Z")
-                        .contains("expiry-extended"));
+        assertTrue(called.call(expire, "key_id", id, "expires_at", "2100-01-01T00:00:00Z")
+                .contains("2100-01-01"));
+        assertTrue(called.call(expire, "key_id", id, "expires_at", "2101-01-01T00:00:00Z")
+                .contains("expiry-extended"));
         assertFalse(called.call(expire, "key_id", id).contains("2100-01-01"));
     }
 
@@ -100,9 +85,8 @@ class KeysTest {
         assertTrue(create().contains("too-many-keys"));
         called.call("DELETE /v1/keys/{key_id}", "key_id", "%016x".formatted(7));
         assertTrue(create().contains("\"key\""));
-        assertTrue(
-                called.call("GET /v1/keys", "cursor", "%016x".formatted(6), "limit", "1")
-                        .endsWith("\"next_cursor\":\"%016x\"}".formatted(8)));
+        assertTrue(called.call("GET /v1/keys", "cursor", "%016x".formatted(6), "limit", "1")
+                .endsWith("\"next_cursor\":\"%016x\"}".formatted(8)));
     }
 
     private String create() {

@@ -32,8 +32,7 @@ class LeaderboardContractTest {
     @Test
     void aRunMeetsAllThereIs() {
         // Only an upgrade logs that one; SeasonTest has it.
-        assertEquals(
-                Set.of(), FeatureContract.eventsNotMet(feature, 20, 2_000, "SeasonClosed"::equals));
+        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 20, 2_000, "SeasonClosed"::equals));
         assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 20, 2_000));
     }
 }

@@ -38,19 +38,17 @@ class LeaderboardProperties {
     /** More than two trees of so few users take. */
     private static final int MEMORY_MAX = 5_000;
 
-    private final LiveRun<Leaderboards> live =
-            new LiveRun<>(new LeaderboardFeature(SortedSets.NONE, 0));
+    private final LiveRun<Leaderboards> live = new LiveRun<>(new LeaderboardFeature(SortedSets.NONE, 0));
 
     /** By user. */
     private final Map<String, Held> held = new HashMap<>();
 
     /** The model's record of a user. */
     private record Held(String user, Points points, int since) {
-        private static final Comparator<Held> BEST_FIRST =
-                Comparator.<Held>comparingLong(one -> one.points.first())
-                        .thenComparingLong(one -> one.points.second())
-                        .reversed()
-                        .thenComparingInt(Held::since);
+        private static final Comparator<Held> BEST_FIRST = Comparator.<Held>comparingLong(one -> one.points.first())
+                .thenComparingLong(one -> one.points.second())
+                .reversed()
+                .thenComparingInt(Held::since);
     }
 
     @Seeds(30)
@@ -62,8 +60,7 @@ class LeaderboardProperties {
         for (int step = 0; step < STEPS; step++) {
             String user = "u" + random.nextInt(USERS);
             Points points = new Points(random.nextInt(12), random.nextInt(2));
-            ScoreReport report =
-                    new ScoreReport(false, points.first(), Optional.of(points.second()));
+            ScoreReport report = new ScoreReport(false, points.first(), Optional.of(points.second()));
             live.submit(new ReportScore(Player.of(0, "chess", user), report, false));
             Held before = held.get(user);
             if (before == null || !before.points.equals(points)) {
@@ -102,18 +99,17 @@ class LeaderboardProperties {
     /** Each member asked for by itself, and all of them at once. */
     private List<Entry> shown() {
         AtomicReference<List<Entry>> all = new AtomicReference<>();
-        live.ask(
-                (state, now) -> {
-                    Leaderboard leaderboard = state.leaderboard(1);
-                    long bytes = state.view().memoryBytes();
-                    assertTrue(bytes > held.size() * 8L && bytes < MEMORY_MAX, bytes + " bytes");
-                    all.set(state.view().read(leaderboard, 0, USERS));
-                    for (Entry entry : all.get()) {
-                        var member = leaderboard.member(Player.of(0, "chess", entry.user()));
-                        assertEquals(entry.rank(), state.view().rank(1, member).orElseThrow());
-                    }
-                    return new Finding.Found<>(Answer.done(out -> {}));
-                });
+        live.ask((state, now) -> {
+            Leaderboard leaderboard = state.leaderboard(1);
+            long bytes = state.view().memoryBytes();
+            assertTrue(bytes > held.size() * 8L && bytes < MEMORY_MAX, bytes + " bytes");
+            all.set(state.view().read(leaderboard, 0, USERS));
+            for (Entry entry : all.get()) {
+                var member = leaderboard.member(Player.of(0, "chess", entry.user()));
+                assertEquals(entry.rank(), state.view().rank(1, member).orElseThrow());
+            }
+            return new Finding.Found<>(Answer.done(out -> {}));
+        });
         return all.get();
     }
 }

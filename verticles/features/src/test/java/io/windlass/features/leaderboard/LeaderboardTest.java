@@ -12,8 +12,7 @@ class LeaderboardTest {
     private static final String SCORES = "POST /v1/leaderboards/{id}/scores";
     private static final String USER = "GET /v1/leaderboards/{id}/users/{user}";
 
-    private final CalledFeature<Leaderboards> boards =
-            new CalledFeature<>(new LeaderboardFeature());
+    private final CalledFeature<Leaderboards> boards = new CalledFeature<>(new LeaderboardFeature());
 
     @Test
     void changesAddUp() {
@@ -47,8 +46,7 @@ class LeaderboardTest {
     void anEventCountsForEachUser() {
         open("incr", "first");
         boards.call(SCORES, "id", "chess", "user", "u1", "delta", 5L, "event_id", "e1");
-        String answer =
-                boards.call(SCORES, "id", "chess", "user", "u2", "delta", 6L, "event_id", "e1");
+        String answer = boards.call(SCORES, "id", "chess", "user", "u2", "delta", 6L, "event_id", "e1");
         assertTrue(answer.contains("\"score\":6,"), answer);
     }
 
@@ -84,13 +82,8 @@ class LeaderboardTest {
     void friendsHaveRanksAmongThemselves() {
         open("set", "shared");
         four();
-        String answer =
-                boards.call(
-                        "POST /v1/leaderboards/{id}/members",
-                        "id",
-                        "chess",
-                        "users",
-                        List.of("u4", "nobody", "u3", "u2"));
+        String answer = boards.call(
+                "POST /v1/leaderboards/{id}/members", "id", "chess", "users", List.of("u4", "nobody", "u3", "u2"));
         assertEquals(
                 "1 u2, 1 u3, 3 u4",
                 answer.replaceAll(".*?\"rank\":(\\d+),\"user\":\"(u\\d)\"[^}]*", ", $1 $2")

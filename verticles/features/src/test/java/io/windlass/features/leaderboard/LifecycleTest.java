@@ -56,7 +56,8 @@ class LifecycleTest {
     @AfterEach
     void snapshotsAndLogsLeadToTheSameRows() {
         group.partitions()
-                .forEach(one -> FeatureContract.checkReplay(feature, one, one.log().size() / 2));
+                .forEach(one ->
+                        FeatureContract.checkReplay(feature, one, one.log().size() / 2));
     }
 
     @Test
@@ -81,9 +82,7 @@ class LifecycleTest {
     @ValueSource(strings = {"single", "hash"})
     void aChangeKeepsWhatItOmitsAndObeysIfMatch(String partition) {
         open("partition", partition, "reset", "0 0 * * *", "time_zone", "Asia/Tokyo");
-        String tag =
-                Preconditions.tag(
-                        ((Answer.Accepted) group.call("GET " + SETTINGS, "id", "race")).document());
+        String tag = Preconditions.tag(((Answer.Accepted) group.call("GET " + SETTINGS, "id", "race")).document());
 
         String changed = call("PUT " + SETTINGS, "operator", "best", "if_match", tag);
         has(changed, "'reset':'0 0 * * *'");
@@ -117,13 +116,7 @@ class LifecycleTest {
         settle();
         assertEquals(1, rows("scores"));
         for (String table :
-                List.of(
-                        "player-names",
-                        "score-metadata",
-                        "remains",
-                        "tallies",
-                        "closed-seasons",
-                        "webhooks")) {
+                List.of("player-names", "score-metadata", "remains", "tallies", "closed-seasons", "webhooks")) {
             assertEquals(0, rows(table), table);
         }
         assertEquals(1, webhooks.size());
@@ -148,14 +141,7 @@ class LifecycleTest {
 
         String position = values(report("c", 5, "subscore", -1L), "position").get(0);
         assertEquals(List.of("a", "c", "b", "d"), values(call(TOP), "user"));
-        call(
-                "POST " + BOARD + "/users/{user}/revoke",
-                "user",
-                "c",
-                "from",
-                position,
-                "reason",
-                "a bot");
+        call("POST " + BOARD + "/users/{user}/revoke", "user", "c", "from", position, "reason", "a bot");
         assertEquals(List.of("a", "b", "c", "d"), values(call(TOP), "user"));
     }
 
@@ -211,9 +197,7 @@ class LifecycleTest {
         has(call(TOP), "'season':2,'total':0");
         settle();
         assertEquals(1, webhooks.size());
-        assertEquals(
-                IntStream.range(0, 10).mapToObj(i -> "u" + i).toList(),
-                values(webhooks.get(0), "user"));
+        assertEquals(IntStream.range(0, 10).mapToObj(i -> "u" + i).toList(), values(webhooks.get(0), "user"));
 
         passADay();
         assertEquals(List.of("1", "2"), values(webhooks.toString(), "season"));
@@ -224,9 +208,7 @@ class LifecycleTest {
     @Test
     void theWinnersAndTheRowsOfALeaderboardInRedisAreFoundWithoutRedis() {
         Leaderboard.Rules rules = new Leaderboard.Rules(Operator.SET, Tie.SHARED, RankedBy.ENGINE);
-        group.submit(
-                new Verb.Intent<>(
-                        Route.of(0, "race"), new OpenLeaderboard(0, rules, 0, "race", "")));
+        group.submit(new Verb.Intent<>(Route.of(0, "race"), new OpenLeaderboard(0, rules, 0, "race", "")));
         IntStream.range(0, 30).forEach(i -> report("u" + i, i * 7 % 30));
         has(report("u1", 1, "name", "Ann"), "invalid-field name");
 
@@ -235,8 +217,7 @@ class LifecycleTest {
         settle();
 
         assertEquals(
-                IntStream.range(0, 10).mapToObj(i -> "" + (29 - i)).toList(),
-                values(webhooks.toString(), "score"));
+                IntStream.range(0, 10).mapToObj(i -> "" + (29 - i)).toList(), values(webhooks.toString(), "score"));
         assertEquals(0, rows("scores") + rows("remains"));
     }
 
@@ -252,8 +233,7 @@ class LifecycleTest {
                 Leaderboards state = feature.state(one.tables().committed());
                 for (Errand<Leaderboards> errand : feature.errands(state)) {
                     group.submit(new Verb.Intent<>(errand.to(), errand.command()));
-                    if (group.submit(new Verb.Intent<>(errand.to(), errand.command()))
-                            instanceof Answer.Accepted) {
+                    if (group.submit(new Verb.Intent<>(errand.to(), errand.command())) instanceof Answer.Accepted) {
                         group.submit(new Verb.Intent<>(errand.from(), errand.then()));
                     }
                 }
@@ -268,11 +248,10 @@ class LifecycleTest {
     }
 
     private long rows(String table) {
-        RowType<?> type =
-                feature.tables().stream()
-                        .filter(one -> one.name().equals("leaderboard-" + table))
-                        .findFirst()
-                        .orElseThrow();
+        RowType<?> type = feature.tables().stream()
+                .filter(one -> one.name().equals("leaderboard-" + table))
+                .findFirst()
+                .orElseThrow();
         return group.partitions().stream()
                 .mapToLong(one -> one.tables().committed().rows(type).count())
                 .sum();
@@ -285,14 +264,13 @@ class LifecycleTest {
     private String report(String user, long score, Object... more) {
         return call(
                 "POST " + BOARD + "/scores",
-                Stream.concat(Stream.of("user", user, "score", score), Stream.of(more)).toArray());
+                Stream.concat(Stream.of("user", user, "score", score), Stream.of(more))
+                        .toArray());
     }
 
     private String call(String words, Object... fields) {
-        return JsonText.of(
-                group.call(
-                        words,
-                        Stream.concat(Stream.of("id", "race"), Stream.of(fields)).toArray()));
+        return JsonText.of(group.call(
+                words, Stream.concat(Stream.of("id", "race"), Stream.of(fields)).toArray()));
     }
 
     private static List<String> values(String answer, String member) {

@@ -16,8 +16,7 @@ class SeasonTest {
     private static final String USER = BOARD + "/users/{user}";
     private static final String SCORES = "POST /v1/leaderboards/{id}/scores";
 
-    private final CalledFeature<Leaderboards> boards =
-            new CalledFeature<>(new LeaderboardFeature());
+    private final CalledFeature<Leaderboards> boards = new CalledFeature<>(new LeaderboardFeature());
 
     @BeforeEach
     void playForTwoDays() {
@@ -48,9 +47,7 @@ class SeasonTest {
 
     @Test
     void anEventCountsOnceInAllSeasons() {
-        has(
-                boards.call(SCORES, "id", "chess", "user", "u1", "delta", 5L, "event_id", "e1"),
-                "\"score\":5,");
+        has(boards.call(SCORES, "id", "chess", "user", "u1", "delta", 5L, "event_id", "e1"), "\"score\":5,");
         has(boards.call(USER, "id", "chess", "user", "u1"), "\"score\":1,");
     }
 

@@ -85,13 +85,7 @@ class ArchivedPaymentsTest {
         Payments rows = archiving.committed();
         assertEquals(
                 List.of(0L, 0L, 0L, 0L, 0L, 0L),
-                Stream.of(
-                                rows.payments,
-                                rows.places,
-                                rows.pages,
-                                rows.refunds,
-                                rows.ours,
-                                rows.sandbox)
+                Stream.of(rows.payments, rows.places, rows.pages, rows.refunds, rows.ours, rows.sandbox)
                         .map(Records::count)
                         .toList());
         assertTrue(archiving.node.age() > 0);
@@ -141,8 +135,7 @@ class ArchivedPaymentsTest {
         both(shop -> shop.refund("p-1", "o-1", "r-2", "5.00"));
         assertSameBooks();
         both(shop -> shop.simulate("refund_fails", "refund_id", "r-2"));
-        for (String event :
-                List.of("dispute_opens", "dispute_lost", "dispute_won", "charge_fails")) {
+        for (String event : List.of("dispute_opens", "dispute_lost", "dispute_won", "charge_fails")) {
             assertSameBooks();
             assertHas(both(shop -> shop.simulate(event)), "'payment_id':'p-1'");
         }
@@ -154,12 +147,7 @@ class ArchivedPaymentsTest {
     void twoPaymentsWhoseIdsNameTheSameEntryLeaveTogether() {
         both(shop -> shop.simulate("dispute_opens"));
         both(shop -> shop.open("dispute_reversal p-1", "o-8"));
-        both(
-                shop ->
-                        shop.call(
-                                "POST /v1/payments/{payment_id}/cancel",
-                                "payment_id",
-                                "dispute_reversal p-1"));
+        both(shop -> shop.call("POST /v1/payments/{payment_id}/cancel", "payment_id", "dispute_reversal p-1"));
         both(shop -> shop.simulate("dispute_won"));
         assertSameBooks();
     }
@@ -167,17 +155,14 @@ class ArchivedPaymentsTest {
     @Test
     void aSettlementFileIsComparedWithArchivedEntries() {
         String right = archiving.page("GET /sandbox/settlements", DAY, "");
-        assertHas(
-                both(shop -> shop.page("POST /v1/reconciliations", DAY, right)),
-                "'matched':5,'mismatches':0");
+        assertHas(both(shop -> shop.page("POST /v1/reconciliations", DAY, right)), "'matched':5,'mismatches':0");
         String wrong = right.replaceAll("charge,p-3.*\n", "").replace("p-4,30.00", "p-4,31.00");
         String answer = both(shop -> shop.page("POST /v1/reconciliations", DAY, wrong));
         assertHas(answer, "'matched':3,'mismatches':2");
         assertSameBooks();
         String id = answer.replaceAll(".*_id\":\"([^\"]+).*", "$1");
         assertHas(
-                archiving.page(
-                        "GET /v1/reconciliations/{reconciliation_id}/mismatches", Map.of(), "", id),
+                archiving.page("GET /v1/reconciliations/{reconciliation_id}/mismatches", Map.of(), "", id),
                 "p-3",
                 "p-4");
     }
@@ -195,9 +180,7 @@ class ArchivedPaymentsTest {
     @Test
     void bundlesKeepTheirLayout() {
         Sink sink = new Sink(1_024);
-        archiving.node.log().stream()
-                .filter(event -> event.type() == 0x07FD)
-                .forEach(event -> event.write(sink));
+        archiving.node.log().stream().filter(event -> event.type() == 0x07FD).forEach(event -> event.write(sink));
         CRC32 sum = new CRC32();
         sum.update(sink.toBytes());
         assertEquals(558_430_084L, sum.getValue());
@@ -214,11 +197,10 @@ class ArchivedPaymentsTest {
         assertEquals(0, shop.committed().payments.count());
 
         int[] attempts = {0};
-        shop.node.payments.read(
-                () -> {
-                    attempts[0]++;
-                    return new ListStuck(0).ask(shop.committed(), shop.node.committedMoment());
-                });
+        shop.node.payments.read(() -> {
+            attempts[0]++;
+            return new ListStuck(0).ask(shop.committed(), shop.node.committedMoment());
+        });
 
         assertTrue(attempts[0] <= 4, attempts[0] + " attempts");
         assertHas(shop.call("GET /v1/payments/stuck"), "'payment_id':'s-0'", "'payment_id':'s-19'");
@@ -229,18 +211,20 @@ class ArchivedPaymentsTest {
         shop.open(id, id);
         StripeNews open = new StripeNews("cs_" + id, "http://a", "", false, false, false);
         StripeNews paid = new StripeNews("cs_" + id, "", "pi_" + id, true, false, true);
-        int first = shop.committed().sessions.find(Shop.id(id)).orElseThrow().retry().attempts();
+        int first = shop.committed()
+                .sessions
+                .find(Shop.id(id))
+                .orElseThrow()
+                .retry()
+                .attempts();
         shop.submit(new StripeCommand.NoteSession(Shop.id(id), first, true, false, open, ""));
-        shop.submit(
-                new StripeCommand.NoteSession(
-                        Shop.id(id), StripeCommand.MESSAGE, true, false, paid, ""));
+        shop.submit(new StripeCommand.NoteSession(Shop.id(id), StripeCommand.MESSAGE, true, false, paid, ""));
         shop.refund(id, id, id, "10.00");
         Refund.Id refund = new Refund.Id(0, id);
-        Supplier<Retry> retry = () -> shop.committed().refunding.find(refund).orElseThrow().retry();
+        Supplier<Retry> retry =
+                () -> shop.committed().refunding.find(refund).orElseThrow().retry();
         while (!retry.get().isOver()) {
-            shop.submit(
-                    new StripeCommand.NoteRefund(
-                            refund, retry.get().attempts(), false, "status 400", false));
+            shop.submit(new StripeCommand.NoteRefund(refund, retry.get().attempts(), false, "status 400", false));
         }
     }
 }

@@ -47,19 +47,8 @@ class BalanceEntriesTest {
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-1");
     }
 
-    private static Map<String, Object> entry(
-            String id, String category, long amount, Map<String, Object> source) {
-        return Map.of(
-                "id",
-                id,
-                "reporting_category",
-                category,
-                "amount",
-                amount,
-                "currency",
-                "usd",
-                "source",
-                source);
+    private static Map<String, Object> entry(String id, String category, long amount, Map<String, Object> source) {
+        return Map.of("id", id, "reporting_category", category, "amount", amount, "currency", "usd", "source", source);
     }
 
     private void read(List<Map<String, Object>> newestFirst) {
@@ -78,31 +67,23 @@ class BalanceEntriesTest {
 
     @Test
     void theEntriesOfAnotherTenantAreLeftToIt() {
-        Map<String, Object> charge =
-                Map.of(
-                        "id",
-                        "ch_2",
-                        "payment_intent",
-                        "pi_2",
-                        "amount",
-                        900L,
-                        "metadata",
-                        Map.of("payment_id", "p-1", "tenant", "3"));
+        Map<String, Object> charge = Map.of(
+                "id",
+                "ch_2",
+                "payment_intent",
+                "pi_2",
+                "amount",
+                900L,
+                "metadata",
+                Map.of("payment_id", "p-1", "tenant", "3"));
         Map<String, Object> refund = Map.of("id", "re_2", "payment_intent", "pi_2", "amount", 100L);
-        Map<String, Object> transfer =
-                Map.of(
-                        "id",
-                        "tr_2",
-                        "transfer_group",
-                        "payout-" + "a".repeat(32),
-                        "metadata",
-                        Map.of("payout_id", "out-1"));
-        List<Map<String, Object>> page =
-                List.of(
-                        entry("txn_4", "topup", 5, Map.of("id", "tu_1")),
-                        entry("txn_3", "transfer", -700, transfer),
-                        entry("txn_2", "refund", -100, refund),
-                        entry("txn_1", "charge", 900, charge));
+        Map<String, Object> transfer = Map.of(
+                "id", "tr_2", "transfer_group", "payout-" + "a".repeat(32), "metadata", Map.of("payout_id", "out-1"));
+        List<Map<String, Object>> page = List.of(
+                entry("txn_4", "topup", 5, Map.of("id", "tu_1")),
+                entry("txn_3", "transfer", -700, transfer),
+                entry("txn_2", "refund", -100, refund),
+                entry("txn_1", "charge", 900, charge));
 
         read(page);
         assertEquals(-95, unallocated());
@@ -115,32 +96,21 @@ class BalanceEntriesTest {
     @Test
     void aTransferThatIsReversedInPartsFailsItsPayout() {
         assertHas(
-                shop.call(
-                        "POST /v1/payouts",
-                        "payout_id",
-                        "out-1",
-                        "seller_id",
-                        "s1",
-                        "amount",
-                        "27.00"),
+                shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00"),
                 "PROCESSING");
         shop.book();
         read(List.of());
         shop.pass(Duration.ofSeconds(5));
         HttpCall call = shop.answer("transfer", StripeModel.ok(Map.of("id", "tr_1")));
-        Map<String, Object> transfer =
-                Map.of(
-                        "id",
-                        "tr_1",
-                        "transfer_group",
-                        call.headers().get("Idempotency-Key"),
-                        "metadata",
-                        Map.of("payout_id", "out-1"));
+        Map<String, Object> transfer = Map.of(
+                "id",
+                "tr_1",
+                "transfer_group",
+                call.headers().get("Idempotency-Key"),
+                "metadata",
+                Map.of("payout_id", "out-1"));
 
-        read(
-                List.of(
-                        entry("txn_2", "transfer_refund", 1_000, transfer),
-                        entry("txn_1", "transfer", -2_700, transfer)));
+        read(List.of(entry("txn_2", "transfer_refund", 1_000, transfer), entry("txn_1", "transfer", -2_700, transfer)));
         assertHas(shop.balance(), "'payable':'0.00'");
         assertEquals(1_000, unallocated());
         read(List.of(entry("txn_3", "transfer_refund", 1_700, transfer)));

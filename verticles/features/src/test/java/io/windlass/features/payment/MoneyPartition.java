@@ -70,10 +70,8 @@ public final class MoneyPartition {
             command.touch(decided);
             command.touchBehind(decided);
             aged.fetch(tables.ageing().decided());
-            Outcome<S> outcome =
-                    aged.read(
-                            tables.ageing().decided(),
-                            () -> feature.decide(command, decided, moment(log.size() + 1)));
+            Outcome<S> outcome = aged.read(
+                    tables.ageing().decided(), () -> feature.decide(command, decided, moment(log.size() + 1)));
             if (outcome instanceof Outcome.Answered<S> answered) {
                 return answered::answer;
             }
@@ -92,11 +90,10 @@ public final class MoneyPartition {
 
         /** Runs assertions as {@link #read} runs a reader, so perhaps several times. */
         void check(Runnable assertions) {
-            read(
-                    () -> {
-                        assertions.run();
-                        return true;
-                    });
+            read(() -> {
+                assertions.run();
+                return true;
+            });
         }
 
         SharedTable shared() {
@@ -136,13 +133,10 @@ public final class MoneyPartition {
     /** Lets time pass, decides the due commands, and returns the due requests to the outside. */
     List<Effect<Payments>> pass(long nanos) {
         nowNanos += nanos;
-        payments.read(() -> payments.feature.due(payments.committed, nowNanos))
-                .forEach(payments::submit);
-        return payments.read(
-                () ->
-                        payments.feature.effects(payments.committed, nowNanos).stream()
-                                .map(one -> new Effect<>(one.id(), one.call(), one.then()))
-                                .toList());
+        payments.read(() -> payments.feature.due(payments.committed, nowNanos)).forEach(payments::submit);
+        return payments.read(() -> payments.feature.effects(payments.committed, nowNanos).stream()
+                .map(one -> new Effect<>(one.id(), one.call(), one.then()))
+                .toList());
     }
 
     /** Moves the archive into files, and returns their number. */

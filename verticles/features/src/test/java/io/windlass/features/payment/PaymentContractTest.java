@@ -18,19 +18,16 @@ import org.junit.jupiter.api.Test;
 
 class PaymentContractTest {
     /** Among all endpoints, a payment is seldom paid before the tenant has left the sandbox. */
-    private static final String SALES =
-            "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry|close|reopen)).*";
+    private static final String SALES = "(?!/v1/(psp|risk|audit|recon|disputes)|.*/(stuck|live|retry|close|reopen)).*";
 
     /** Among all endpoints, a payment or a payout is seldom repeated exactly. */
-    private static final String REPEATS =
-            "/v1/(payments|payouts|sellers/[^/]+|orders/.*)|/sandbox/.*/pay";
+    private static final String REPEATS = "/v1/(payments|payouts|sellers/[^/]+|orders/.*)|/sandbox/.*/pay";
 
     /** Among all endpoints, a retry seldom names a payment that has every optional member. */
     private static final String RETRIES = "/v1/(payments(/[^/]+/retry)?|sellers/[^/]+)";
 
     /** These need an answer of Stripe or an id of the provider; the tests of both have them. */
-    private static final String MET_ELSEWHERE =
-            ".*(last_result|retry_at|webhook_url|dispute_id. DONE)";
+    private static final String MET_ELSEWHERE = ".*(last_result|retry_at|webhook_url|dispute_id. DONE)";
 
     private final PaymentFeature feature = new PaymentFeature(PaymentSettings.none(), 0);
 
@@ -59,9 +56,7 @@ class PaymentContractTest {
     @Tag("slow")
     @Test
     void runsMeetEveryKindOfAnswer() {
-        Set<String> missing =
-                FeatureContract.answersNotMet(
-                        feature, 3, 2_000, name -> name.matches(MET_ELSEWHERE));
+        Set<String> missing = FeatureContract.answersNotMet(feature, 3, 2_000, name -> name.matches(MET_ELSEWHERE));
         for (long seed = 1; seed <= 10 && missing.toString().contains("/retry"); seed++) {
             missing.removeAll(FeatureContract.answersMet(feature, RETRIES, seed, 2_000));
         }

@@ -29,16 +29,7 @@ class PaymentDetailsTest {
                 "metadata",
                 Map.of("cart", "17"),
                 "orders",
-                List.of(
-                        Map.of(
-                                "order_id",
-                                "o-1",
-                                "seller_id",
-                                "s1",
-                                "amount",
-                                "30.00",
-                                "currency",
-                                "USD")));
+                List.of(Map.of("order_id", "o-1", "seller_id", "s1", "amount", "30.00", "currency", "USD")));
     }
 
     @Test

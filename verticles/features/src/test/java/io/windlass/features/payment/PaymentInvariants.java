@@ -57,44 +57,37 @@ final class PaymentInvariants {
                 .forEach(Set::clear);
         all(state.sandboxByTime, 0).forEach(this::countEntry);
         for (Payment.Status status : Payment.Status.values()) {
-            all(state.paymentsByStatus, Payments.statusGroup(0, status))
-                    .forEach(this::checkPayment);
+            all(state.paymentsByStatus, Payments.statusGroup(0, status)).forEach(this::checkPayment);
         }
         all(state.payoutsByTenant, 0).forEach(this::checkPayout);
         state.sellers.forEach(this::checkSeller);
-        long atSandboxAll = atSandbox.values().stream().mapToLong(Long::longValue).sum();
+        long atSandboxAll =
+                atSandbox.values().stream().mapToLong(Long::longValue).sum();
         assertEquals(
                 -atSandboxAll,
                 posted(Psp.SANDBOX, "provider:USD")
                         + posted(Psp.SANDBOX, "costs:USD")
                         + posted(Psp.SANDBOX, "settled:USD"),
                 "the sandbox's account is wrong");
-        unallocated.forEach(
-                (one, sum) -> assertEquals(sum, posted(one, "unallocated:USD"), "unallocated"));
+        unallocated.forEach((one, sum) -> assertEquals(sum, posted(one, "unallocated:USD"), "unallocated"));
         Psp psp = Psp.STRIPE_TEST;
         assertEquals(
                 stripe.total("", "fee") - stripe.total("", "amount"),
                 posted(psp, "provider:USD"),
                 "the provider's account is wrong");
-        assertEquals(
-                stripe.total("fee", "amount") - stripe.total("", "fee"),
-                posted(psp, "costs:USD"),
-                "costs");
+        assertEquals(stripe.total("fee", "amount") - stripe.total("", "fee"), posted(psp, "costs:USD"), "costs");
         assertEquals(stripe.total("payout", "amount"), posted(psp, "settled:USD"), "settled");
-        assertEquals(
-                stripe.total("transfer", "amount"), posted(psp, "transferred:USD"), "transferred");
+        assertEquals(stripe.total("transfer", "amount"), posted(psp, "transferred:USD"), "transferred");
         stripe.disputes().stream()
                 .filter(id -> !hasFailedUnseen(stripe.intent(id)))
-                .forEach(
-                        id ->
-                                assertEquals(
-                                        stripe.status(id).toUpperCase(Locale.ROOT),
-                                        state.disputes
-                                                .find(new Dispute.Id(0, id))
-                                                .orElseThrow()
-                                                .status()
-                                                .word(),
-                                        "a dispute"));
+                .forEach(id -> assertEquals(
+                        stripe.status(id).toUpperCase(Locale.ROOT),
+                        state.disputes
+                                .find(new Dispute.Id(0, id))
+                                .orElseThrow()
+                                .status()
+                                .word(),
+                        "a dispute"));
         checkLedger();
     }
 
@@ -113,7 +106,9 @@ final class PaymentInvariants {
     /** The entries of such a payment are in the unallocated account, and not in its own row. */
     private boolean hasFailedUnseen(Payment payment) {
         PaymentStanding standing = state.books.standing(payment);
-        return standing.psp().isStripe() && !payment.isBooked() && standing.failure().isFailed();
+        return standing.psp().isStripe()
+                && !payment.isBooked()
+                && standing.failure().isFailed();
     }
 
     /** Holds when a transfer is released: it knows the disputes that Stripe had when it began. */
@@ -121,22 +116,18 @@ final class PaymentInvariants {
         Seller seller = state.seller(state.payouts.find(id).orElseThrow());
         assertTrue(
                 node.payments.read(
-                        () ->
-                                disputes.stream()
-                                        .allMatch(
-                                                one ->
-                                                        state.disputes.contains(
-                                                                new Dispute.Id(0, one)))),
+                        () -> disputes.stream().allMatch(one -> state.disputes.contains(new Dispute.Id(0, one)))),
                 "a payout has missed a dispute");
-        boolean isClaimed =
-                state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
-                        > state.payouts.find(id).orElseThrow().sequence();
+        boolean isClaimed = state.books.balance(seller.id(), Psp.STRIPE_TEST).claimedSequence()
+                > state.payouts.find(id).orElseThrow().sequence();
         assertTrue(!isClaimed || seller.payable() >= 0, "a seller gets money that is gone");
     }
 
     /** The disputes that Stripe has of the payments that our books show as paid. */
     List<String> disputesOfPaid() {
-        return stripe.disputes().stream().filter(id -> isBooked(stripe.intent(id))).toList();
+        return stripe.disputes().stream()
+                .filter(id -> isBooked(stripe.intent(id)))
+                .toList();
     }
 
     private boolean isBooked(String intent) {
@@ -154,11 +145,10 @@ final class PaymentInvariants {
 
     private void countEntry(SettlementItem entry) {
         String name = entry.reference();
-        String payment =
-                state.refunds
-                        .find(new Refund.Id(0, name))
-                        .map(Refund::paymentId)
-                        .orElse(name.substring(name.indexOf(' ') + 1));
+        String payment = state.refunds
+                .find(new Refund.Id(0, name))
+                .map(Refund::paymentId)
+                .orElse(name.substring(name.indexOf(' ') + 1));
         atSandbox.merge(payment, entry.signed(), Long::sum);
     }
 
@@ -166,8 +156,7 @@ final class PaymentInvariants {
         String id = payment.id().paymentId();
         assertFalse(payment.isOpen(), "a payment has no end");
         for (Order order : payment.orders()) {
-            assertTrue(
-                    !payment.isPaid() || paidOrders.add(order.orderId()), "an order is paid twice");
+            assertTrue(!payment.isPaid() || paidOrders.add(order.orderId()), "an order is paid twice");
             assertTrue(order.left() >= 0, "more is refunded than was paid");
             long share = payment.isBooked() ? order.left() - order.fee() : 0;
             owed.merge(state.books.standing(payment).psp() + order.sellerId(), share, Long::sum);
@@ -175,23 +164,16 @@ final class PaymentInvariants {
         long kept = stripe.kept(id) + atSandbox.getOrDefault(id, 0L);
         long ofOrders = payment.isBooked() ? payment.amount() - payment.refunded() : 0;
         if (!hasFailedUnseen(payment)) {
-            assertEquals(
-                    ofOrders + state.books.standing(payment).unallocated(),
-                    kept,
-                    "the provider has another sum");
+            assertEquals(ofOrders + state.books.standing(payment).unallocated(), kept, "the provider has another sum");
         }
         unallocated.merge(state.books.standing(payment).psp(), kept - ofOrders, Long::sum);
-        assertEquals(
-                payment.isPaid() ? Math.max(0, kept) : 0,
-                ofOrders,
-                "sellers have money that is gone");
+        assertEquals(payment.isPaid() ? Math.max(0, kept) : 0, ofOrders, "sellers have money that is gone");
     }
 
     private void checkPayout(Payout payout) {
         assertNotEquals(Payout.Status.PROCESSING, payout.status(), "a payout has no end");
-        boolean isTransferred =
-                payout.status() == Payout.Status.PAID
-                        && state.books.standing(payout.id()).accounts().psp().isStripe();
+        boolean isTransferred = payout.status() == Payout.Status.PAID
+                && state.books.standing(payout.id()).accounts().psp().isStripe();
         owed.merge(
                 state.books.standing(payout.id()).accounts().psp() + payout.sellerId(),
                 payout.status() == Payout.Status.PAID ? -payout.amount() : 0,

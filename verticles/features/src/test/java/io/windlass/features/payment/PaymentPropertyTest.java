@@ -21,7 +21,8 @@ class PaymentPropertyTest {
     /** The charge of a debit is listed before its payment intent is known, and the debit fails. */
     @Test
     void anEarlyEntryOfAFailedDebitFindsItsPayment() {
-        assertEquals(Optional.empty(), PaymentRun.of(1_000_474, Integer.MAX_VALUE).failure());
+        assertEquals(
+                Optional.empty(), PaymentRun.of(1_000_474, Integer.MAX_VALUE).failure());
     }
 
     @Seeds(20)

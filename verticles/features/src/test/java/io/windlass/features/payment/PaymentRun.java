@@ -61,8 +61,7 @@ public final class PaymentRun {
     private int kills;
 
     /** The totals of a run, and its failure if it has one. */
-    public record Summary(
-            long digest, long nanos, int events, int kills, Optional<String> failure) {}
+    public record Summary(long digest, long nanos, int events, int kills, Optional<String> failure) {}
 
     private PaymentRun(long seed, int kept) {
         random = new SplittableRandom(seed);
@@ -97,13 +96,8 @@ public final class PaymentRun {
     private void play() {
         for (int i = 0; i < 2; i++) {
             String account = random.nextInt(4) == 0 ? StripeModel.CLOSED : "acct_1";
-            submit(
-                    new SellerCommand.PutSeller(
-                            new Seller.Id(0, "s" + i),
-                            "Seller",
-                            Shop.DOLLAR,
-                            random.nextInt(1_000),
-                            account));
+            submit(new SellerCommand.PutSeller(
+                    new Seller.Id(0, "s" + i), "Seller", Shop.DOLLAR, random.nextInt(1_000), account));
         }
         sellForTest();
         for (int i = 0; i < STEPS; i++) {
@@ -123,12 +117,7 @@ public final class PaymentRun {
 
     /** Leaves money of the sandbox in the books, half of the time as format 2 did. */
     private void sellForTest() {
-        submit(
-                open(
-                        Shop.id("test"),
-                        CARTS,
-                        random.nextBoolean() ? "old" : Psp.SANDBOX.marked("new"),
-                        false));
+        submit(open(Shop.id("test"), CARTS, random.nextBoolean() ? "old" : Psp.SANDBOX.marked("new"), false));
         submit(new ProviderCommand.UseCard("token-test", Card.PAYS));
         node.commit();
         node.pass(3 * SECOND);
@@ -141,16 +130,14 @@ public final class PaymentRun {
             stripe.happen(node.nowNanos());
         } else if (!isStripe && random.nextInt(3) == 0) {
             Happening event = HAPPENINGS.get(random.nextInt(HAPPENINGS.size()));
-            boolean isOfRefund =
-                    event == Happening.REFUND_FAILS || event == Happening.REFUND_SUCCEEDS;
-            submit(
-                    new FaultCommand.Simulate(
-                            Shop.id("p" + random.nextInt(CARTS)),
-                            event,
-                            Optional.of("7.77").filter(any -> event == Happening.DASHBOARD_REFUND),
-                            Optional.empty(),
-                            Optional.of("r" + random.nextInt(6)).filter(any -> isOfRefund),
-                            random.nextInt(4) == 0));
+            boolean isOfRefund = event == Happening.REFUND_FAILS || event == Happening.REFUND_SUCCEEDS;
+            submit(new FaultCommand.Simulate(
+                    Shop.id("p" + random.nextInt(CARTS)),
+                    event,
+                    Optional.of("7.77").filter(any -> event == Happening.DASHBOARD_REFUND),
+                    Optional.empty(),
+                    Optional.of("r" + random.nextInt(6)).filter(any -> isOfRefund),
+                    random.nextInt(4) == 0));
         }
         if (!stripe.webhooks.isEmpty() && random.nextBoolean()) {
             StripeModel.Webhook webhook = takeAny(stripe.webhooks);
@@ -178,10 +165,9 @@ public final class PaymentRun {
         node.commit();
         int before = node.log().size();
         List<Effect<Payments>> effects = node.pass(nanos);
-        List<Event<?>> events =
-                node.log().subList(before, node.log().size()).stream()
-                        .filter(event -> !event.getClass().getSimpleName().equals("Archived"))
-                        .toList();
+        List<Event<?>> events = node.log().subList(before, node.log().size()).stream()
+                .filter(event -> !event.getClass().getSimpleName().equals("Archived"))
+                .toList();
         if (events.size() == 1 && events.get(0) instanceof StripeEvent.TransferRequested released) {
             invariants.checkRelease(
                     released.cause().id(), disputesBefore.get(released.cause().id()));
@@ -200,17 +186,13 @@ public final class PaymentRun {
             case 0 -> submit(new ShopCommand.CancelPayment(id));
             case 1, 2, 3, 4, 5 -> submit(open(id, cart, psp().marked("secret"), isStripe));
             case 6, 7, 8, 9, 10, 11 -> pay(id);
-            case 12, 13, 14 ->
-                    submit(
-                            new RefundOrder(
-                                    new Refund.Id(0, "r" + number), id.paymentId(), order, amount));
+            case 12, 13, 14 -> submit(new RefundOrder(new Refund.Id(0, "r" + number), id.paymentId(), order, amount));
             case 15, 16, 17 -> submit(new ShopCommand.DeliverOrder(new Order.Id(0, order)));
             default -> payOut(new Payout.Id(0, "out" + number), "s" + seller, amount);
         }
     }
 
-    private ShopCommand.OpenPayment open(
-            Payment.Id id, int cart, String secret, boolean isAtStripe) {
+    private ShopCommand.OpenPayment open(Payment.Id id, int cart, String secret, boolean isAtStripe) {
         return new ShopCommand.OpenPayment(
                 id,
                 new Payment.Buyer("u1", "https://shop.example/"),
@@ -225,9 +207,7 @@ public final class PaymentRun {
     /** A buyer reaches Stripe's page only after the node has stored its address. */
     private void pay(Payment.Id id) {
         if (!isStripe) {
-            submit(
-                    new ProviderCommand.UseCard(
-                            "token-" + id.paymentId(), CARDS.get(random.nextInt(CARDS.size()))));
+            submit(new ProviderCommand.UseCard("token-" + id.paymentId(), CARDS.get(random.nextInt(CARDS.size()))));
             return;
         }
         node.payments
@@ -309,14 +289,13 @@ public final class PaymentRun {
         for (int round = 0; quiet < 3; round++) {
             assertTrue(
                     round < ROUNDS_MAX,
-                    () ->
-                            "the node does not come to rest: "
-                                    + node
-                                            .log()
-                                            .subList(node.log().size() - 8, node.log().size())
-                                            .stream()
-                                            .filter(event -> !isIdle(event))
-                                            .toList());
+                    () -> "the node does not come to rest: "
+                            + node
+                                    .log()
+                                    .subList(node.log().size() - 8, node.log().size())
+                                    .stream()
+                                    .filter(event -> !isIdle(event))
+                                    .toList());
             int before = node.log().size();
             pass(isStripe ? 7 * HOUR : 200 * HOUR)
                     .forEach(effect -> submit(effect.then().apply(execute(effect))));
@@ -328,59 +307,33 @@ public final class PaymentRun {
                 repeatStuck();
             }
             List<Event<?>> events = node.log().subList(before, node.log().size());
-            boolean isMidRound =
-                    node.payments
-                            .committed
-                            .stripe
-                            .feeds
-                            .find(new StripeFeed.Id(0, psp()))
-                            .filter(feed -> !feed.round().after().isEmpty())
-                            .isPresent();
-            quiet =
-                    !events.stream().allMatch(PaymentRun::isIdle)
-                            ? 0
-                            : isMidRound ? quiet : quiet + 1;
+            boolean isMidRound = node.payments
+                    .committed
+                    .stripe
+                    .feeds
+                    .find(new StripeFeed.Id(0, psp()))
+                    .filter(feed -> !feed.round().after().isEmpty())
+                    .isPresent();
+            quiet = !events.stream().allMatch(PaymentRun::isIdle) ? 0 : isMidRound ? quiet : quiet + 1;
         }
     }
 
     private static boolean isIdle(Event<?> event) {
-        return event instanceof ReportEvent.FeedPageNoted page && page.cause().entries().isEmpty();
+        return event instanceof ReportEvent.FeedPageNoted page
+                && page.cause().entries().isEmpty();
     }
 
     private void repeatStuck() {
-        var found =
-                (Finding.Found<Payments>)
-                        node.payments.read(
-                                () ->
-                                        new ListStuck(0)
-                                                .ask(
-                                                        node.payments.committed,
-                                                        node.committedMoment()));
+        var found = (Finding.Found<Payments>)
+                node.payments.read(() -> new ListStuck(0).ask(node.payments.committed, node.committedMoment()));
         var stuck = (ListStuck.Stuck) ((Answer.Accepted) found.answer()).document();
-        stuck.payments()
-                .forEach(
-                        one ->
-                                submit(
-                                        new ProviderCommand.RetryPayment(
-                                                Shop.id(one.paymentId()), "stuck")));
+        stuck.payments().forEach(one -> submit(new ProviderCommand.RetryPayment(Shop.id(one.paymentId()), "stuck")));
         stuck.refunds()
-                .forEach(
-                        one ->
-                                submit(
-                                        new RefundOrder(
-                                                one.id(),
-                                                one.paymentId(),
-                                                one.orderId(),
-                                                one.money().amount())));
+                .forEach(one -> submit(new RefundOrder(
+                        one.id(), one.paymentId(), one.orderId(), one.money().amount())));
         stuck.payouts()
-                .forEach(
-                        one ->
-                                submit(
-                                        new SellerCommand.PayOut(
-                                                one.id(),
-                                                one.sellerId(),
-                                                one.money().amount(),
-                                                true)));
+                .forEach(one -> submit(new SellerCommand.PayOut(
+                        one.id(), one.sellerId(), one.money().amount(), true)));
     }
 
     private void submit(Command<Payments> command) {

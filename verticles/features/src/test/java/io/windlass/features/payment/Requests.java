@@ -63,41 +63,30 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     /** Opens a page, commits, and returns the body or the answer as text. */
     String open(String name, List<String> path, Map<String, String> fields, String body) {
         Visit visit = new Visit(path, fields, body, new JsonMembers(Map.copyOf(fields)), partition);
-        Page.Reading<S> reading =
-                hosted.feature.pages().stream()
-                        .filter(one -> name.equals(one.method() + " " + one.path()))
-                        .findFirst()
-                        .orElseThrow()
-                        .reader()
-                        .read(visit);
+        Page.Reading<S> reading = hosted.feature.pages().stream()
+                .filter(one -> name.equals(one.method() + " " + one.path()))
+                .findFirst()
+                .orElseThrow()
+                .reader()
+                .read(visit);
         Answer answer = serve(reading.verb(), visit);
         partition.commit();
         return reading.shown()
                 .apply(answer)
                 .map(PageAnswer::body)
-                .orElseGet(
-                        () ->
-                                answer instanceof Malformed
-                                        ? answer.toString()
-                                        : JsonText.of(answer));
+                .orElseGet(() -> answer instanceof Malformed ? answer.toString() : JsonText.of(answer));
     }
 
     /** Delivers a signed webhook of Stripe, and does not commit. */
     Answer webhook(String type, Map<String, Object> object, String secret, String... tenant) {
         long time = partition.nowNanos() / 1_000_000_000L;
-        String mac =
-                HexFormat.of()
-                        .formatHex(
-                                Hmac.of(
-                                        secret.getBytes(StandardCharsets.UTF_8),
-                                        time + "." + type));
-        Visit visit =
-                new Visit(
-                        List.of(tenant),
-                        Map.of("Stripe-Signature", "t=" + time + ",v1=" + mac),
-                        type,
-                        new JsonMembers(Map.of("type", type, "data", Map.of("object", object))),
-                        partition);
+        String mac = HexFormat.of().formatHex(Hmac.of(secret.getBytes(StandardCharsets.UTF_8), time + "." + type));
+        Visit visit = new Visit(
+                List.of(tenant),
+                Map.of("Stripe-Signature", "t=" + time + ",v1=" + mac),
+                type,
+                new JsonMembers(Map.of("type", type, "data", Map.of("object", object))),
+                partition);
         String path = "/v1/psp/stripe/webhooks" + (tenant.length == 0 ? "" : "/{tenant}");
         return serve(
                 hosted.feature.pages().stream()
@@ -116,15 +105,13 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);
         }
-        Endpoint<S> endpoint =
-                hosted.feature.endpoints().stream()
-                        .filter(one -> name.equals(one.method() + " " + one.path()))
-                        .findFirst()
-                        .orElseThrow();
-        Answer answer =
-                then(
-                        ReadRequest.read(0, partition.wallet.shared(), endpoint.fields(), raw),
-                        request -> serve(endpoint.verb(), request));
+        Endpoint<S> endpoint = hosted.feature.endpoints().stream()
+                .filter(one -> name.equals(one.method() + " " + one.path()))
+                .findFirst()
+                .orElseThrow();
+        Answer answer = then(
+                ReadRequest.read(0, partition.wallet.shared(), endpoint.fields(), raw),
+                request -> serve(endpoint.verb(), request));
         partition.commit();
         return answer;
     }
@@ -132,7 +119,8 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     Answer serve(Verb<S> verb, Request request) {
         if (verb instanceof Verb.Submit<S> submit) {
             return then(
-                    submit.reader().read(request), intent -> hosted.submit(intent.command()).get());
+                    submit.reader().read(request),
+                    intent -> hosted.submit(intent.command()).get());
         }
         if (verb instanceof Verb.Prepare<S> prepare) {
             return then(prepare.reader().read(request), this::prepare);
@@ -156,12 +144,10 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     private Answer run(Plan.Step<S> first) {
         Plan.Step<S> step = first;
         while (!(step instanceof Plan.Done<S> done)) {
-            step =
-                    step instanceof Plan.Execute<S> execute
-                            ? execute.then().apply(hosted.submit(execute.intent().command()).get())
-                            : ((Plan.Query<S>) step)
-                                    .then()
-                                    .apply(ask(((Plan.Query<S>) step).asking()));
+            step = step instanceof Plan.Execute<S> execute
+                    ? execute.then()
+                            .apply(hosted.submit(execute.intent().command()).get())
+                    : ((Plan.Query<S>) step).then().apply(ask(((Plan.Query<S>) step).asking()));
         }
         return done.answer();
     }
@@ -179,15 +165,11 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
     }
 
     private Answer ask(Question<S> question) {
-        return ((Finding.Found<S>)
-                        hosted.read(
-                                () -> question.ask(hosted.committed, partition.committedMoment())))
+        return ((Finding.Found<S>) hosted.read(() -> question.ask(hosted.committed, partition.committedMoment())))
                 .answer();
     }
 
     private static <T> Answer then(Read<T> read, Function<T, Answer> next) {
-        return read instanceof Read.Good<T> good
-                ? next.apply(good.value())
-                : ((Read.Bad<T>) read).why();
+        return read instanceof Read.Good<T> good ? next.apply(good.value()) : ((Read.Bad<T>) read).why();
     }
 }

@@ -28,8 +28,7 @@ import java.util.stream.Stream;
 
 /** A shop with the seller s1, who gives the house a tenth, spoken to through its endpoints. */
 public final class Shop {
-    public static final Stripe STRIPE =
-            new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1", 0, 300);
+    public static final Stripe STRIPE = new Stripe("http://127.0.0.1:9", "sk_test_1", "whsec_1", 0, 300);
 
     static final Denomination DOLLAR = dollar();
 
@@ -83,16 +82,7 @@ public final class Shop {
     public String open(String payment, String... orders) {
         List<Map<String, Object>> wanted = new ArrayList<>();
         for (String order : orders) {
-            wanted.add(
-                    Map.of(
-                            "order_id",
-                            order,
-                            "seller_id",
-                            "s1",
-                            "amount",
-                            "30.00",
-                            "currency",
-                            "USD"));
+            wanted.add(Map.of("order_id", order, "seller_id", "s1", "amount", "30.00", "currency", "USD"));
         }
         return call(
                 "POST /v1/payments",
@@ -143,8 +133,7 @@ public final class Shop {
     }
 
     /** Delivers a webhook of Stripe; with a {@code tenant}, one of its own account. */
-    public String webhook(
-            String type, Map<String, Object> object, String secret, String... tenant) {
+    public String webhook(String type, Map<String, Object> object, String secret, String... tenant) {
         String answer = JsonText.of(requests.webhook(type, object, secret, tenant));
         node.commit();
         return answer;
@@ -190,11 +179,10 @@ public final class Shop {
 
     /** Answers the request with an id that starts with {@code kind}, a minute later. */
     public HttpCall answer(String kind, CallResult result) {
-        Effect<Payments> effect =
-                pass(Duration.ofMinutes(1)).stream()
-                        .filter(one -> one.id().startsWith(kind))
-                        .findFirst()
-                        .orElseThrow();
+        Effect<Payments> effect = pass(Duration.ofMinutes(1)).stream()
+                .filter(one -> one.id().startsWith(kind))
+                .findFirst()
+                .orElseThrow();
         submit(effect.then().apply(result));
         return (HttpCall) effect.call();
     }

@@ -53,8 +53,7 @@ public final class StripeModel {
         if (!answers.containsKey(key) || now - answers.get(key).nanos >= KEY_NANOS) {
             int dice = isWell ? 2 : random.nextInt(16);
             CallResult result = dice == 0 ? invalid() : post(path, form(call.body()));
-            answers.put(
-                    key, new Saved(now, dice < 2 ? CallResult.of(500, JsonMembers.NONE) : result));
+            answers.put(key, new Saved(now, dice < 2 ? CallResult.of(500, JsonMembers.NONE) : result));
         }
         return answers.get(key).result;
     }
@@ -64,16 +63,9 @@ public final class StripeModel {
         now = nowNanos;
         Map<String, Object> session = session(sessionId);
         if (session.replace("status", "open", "complete")) {
-            Map<String, Object> intent =
-                    create(
-                            "payment_intent",
-                            Map.of(
-                                    "status",
-                                    "processing",
-                                    "amount",
-                                    session.get("amount"),
-                                    "session",
-                                    sessionId));
+            Map<String, Object> intent = create(
+                    "payment_intent",
+                    Map.of("status", "processing", "amount", session.get("amount"), "session", sessionId));
             intent.put("payment_intent", intent.get("id"));
             session.put("payment_intent", intent.get("id"));
             enter("charge", intent, 1, 31);
@@ -87,37 +79,28 @@ public final class StripeModel {
     /** Lets something happen to an object, most of it bad. */
     void happen(long nowNanos) {
         now = nowNanos;
-        List<Map<String, Object>> all =
-                objects.values().stream()
-                        .filter(one -> !one.get("object").equals("checkout.session"))
-                        .toList();
+        List<Map<String, Object>> all = objects.values().stream()
+                .filter(one -> !one.get("object").equals("checkout.session"))
+                .toList();
         if (all.isEmpty()) {
             return;
         }
         Map<String, Object> object = all.get(random.nextInt(all.size()));
         int dice = random.nextInt(10);
-        if (!object.get("status").equals("succeeded")
-                || !object.get("object").equals("payment_intent")
-                || dice == 0) {
+        if (!object.get("status").equals("succeeded") || !object.get("object").equals("payment_intent") || dice == 0) {
             advance(object, random.nextBoolean());
         } else if (dice < 4) {
-            refund(
+            refund(Map.of("payment_intent", object.get("id"), "amount", 1 + random.nextLong(1_500)));
+        } else if (dice < 8) {
+            Map<String, Object> dispute = create(
+                    "dispute",
                     Map.of(
                             "payment_intent",
                             object.get("id"),
+                            "status",
+                            "needs_response",
                             "amount",
-                            1 + random.nextLong(1_500)));
-        } else if (dice < 8) {
-            Map<String, Object> dispute =
-                    create(
-                            "dispute",
-                            Map.of(
-                                    "payment_intent",
-                                    object.get("id"),
-                                    "status",
-                                    "needs_response",
-                                    "amount",
-                                    1 + random.nextLong((Long) object.get("amount"))));
+                            1 + random.nextLong((Long) object.get("amount"))));
             enter("dispute", dispute, -1, 150);
             tell("charge.dispute.created", dispute);
         } else {
@@ -129,10 +112,8 @@ public final class StripeModel {
     void recover() {
         isWell = true;
         List.copyOf(objects.values()).stream()
-                .filter(
-                        one ->
-                                List.of("processing", "pending", "needs_response")
-                                        .contains(one.get("status")))
+                .filter(one ->
+                        List.of("processing", "pending", "needs_response").contains(one.get("status")))
                 .forEach(one -> advance(one, random.nextBoolean()));
     }
 
@@ -149,9 +130,9 @@ public final class StripeModel {
             }
             case "refund pending" -> change(object, "succeeded", "refund.updated");
             case "refund pending fails", "refund succeeded fails" ->
-                    enter("refund_failure", change(object, "failed", "refund.failed"), 1, 0);
+                enter("refund_failure", change(object, "failed", "refund.failed"), 1, 0);
             case "dispute needs_response", "dispute lost" ->
-                    enter("dispute_reversal", change(object, "won", "charge.dispute.closed"), 1, 0);
+                enter("dispute_reversal", change(object, "won", "charge.dispute.closed"), 1, 0);
             case "dispute needs_response fails" -> change(object, "lost", "charge.dispute.closed");
             case "transfer succeeded fails" -> {
                 object.put("reversed", true);
@@ -208,9 +189,7 @@ public final class StripeModel {
     /** The minor units that Stripe has of a payment, before fees. */
     long kept(String paymentId) {
         return find("checkout.session", "client_reference_id", paymentId).stream()
-                .mapToLong(
-                        session ->
-                                sum("payment_intent", session.getOrDefault("payment_intent", "")))
+                .mapToLong(session -> sum("payment_intent", session.getOrDefault("payment_intent", "")))
                 .sum();
     }
 
@@ -248,39 +227,24 @@ public final class StripeModel {
         if (objects.containsKey(last)) {
             Map<String, Object> object =
                     new HashMap<>(path.startsWith("checkout/") ? session(last) : objects.get(last));
-            object.computeIfPresent(
-                    query.getOrDefault("expand[]", ""), (name, id) -> objects.get((String) id));
+            object.computeIfPresent(query.getOrDefault("expand[]", ""), (name, id) -> objects.get((String) id));
             return ok(object);
         }
         if (last.equals("balance_transactions")) {
-            int after =
-                    entries.stream()
-                            .map(one -> one.get("id"))
-                            .toList()
-                            .indexOf(query.getOrDefault("starting_after", ""));
-            List<Map<String, Object>> rest =
-                    entries.stream()
-                            .skip(after + 1L)
-                            .filter(
-                                    one ->
-                                            (Long) one.get("created")
-                                                    >= Long.parseLong(query.get("created[gte]")))
-                            .toList();
+            int after = entries.stream()
+                    .map(one -> one.get("id"))
+                    .toList()
+                    .indexOf(query.getOrDefault("starting_after", ""));
+            List<Map<String, Object>> rest = entries.stream()
+                    .skip(after + 1L)
+                    .filter(one -> (Long) one.get("created") >= Long.parseLong(query.get("created[gte]")))
+                    .toList();
             int limit = Integer.parseInt(query.get("limit"));
-            return ok(
-                    Map.of(
-                            "data",
-                            rest.stream().limit(limit).toList(),
-                            "has_more",
-                            rest.size() > limit));
+            return ok(Map.of("data", rest.stream().limit(limit).toList(), "has_more", rest.size() > limit));
         }
         String filter = last.equals("refunds") ? "payment_intent" : "transfer_group";
-        return ok(
-                Map.of(
-                        "data",
-                        find(last.substring(0, last.length() - 1), filter, query.get(filter)),
-                        "has_more",
-                        false));
+        return ok(Map.of(
+                "data", find(last.substring(0, last.length() - 1), filter, query.get(filter)), "has_more", false));
     }
 
     private CallResult post(String path, Map<String, String> form) {
@@ -299,9 +263,7 @@ public final class StripeModel {
                 "metadata",
                 form.keySet().stream()
                         .filter(name -> name.startsWith("metadata["))
-                        .collect(
-                                Collectors.toMap(
-                                        name -> name.substring(9, name.length() - 1), form::get)));
+                        .collect(Collectors.toMap(name -> name.substring(9, name.length() - 1), form::get)));
         if (path.equals("refunds")) {
             return refund(fields);
         }
@@ -314,14 +276,7 @@ public final class StripeModel {
             enter("transfer", transfer, -1, 0);
             return ok(transfer);
         }
-        fields.putAll(
-                Map.of(
-                        "status",
-                        "open",
-                        "payment_status",
-                        "unpaid",
-                        "url",
-                        "https://pay.example/"));
+        fields.putAll(Map.of("status", "open", "payment_status", "unpaid", "url", "https://pay.example/"));
         return ok(create("checkout.session", fields));
     }
 
@@ -332,10 +287,7 @@ public final class StripeModel {
         Map<String, Object> refund = create("refund", fields);
         enter(
                 "refund",
-                change(
-                        refund,
-                        isWell || random.nextBoolean() ? "succeeded" : "pending",
-                        "refund.created"),
+                change(refund, isWell || random.nextBoolean() ? "succeeded" : "pending", "refund.created"),
                 -1,
                 0);
         return ok(refund);
@@ -376,7 +328,6 @@ public final class StripeModel {
     }
 
     private static CallResult invalid() {
-        return CallResult.of(
-                400, new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error"))));
+        return CallResult.of(400, new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error"))));
     }
 }

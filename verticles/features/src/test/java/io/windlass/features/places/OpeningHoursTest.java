@@ -149,27 +149,22 @@ class OpeningHoursTest {
 
     @Seeds(10)
     void noTextMakesTheEvaluationFail(long seed) {
-        String[] words =
-                ("Mo Su Mo-Fr PH SH Jan Dec Feb easter week 2027 9999 0 01 29 31 53 99999999999"
-                                + " 10:00 24:00 47:00 10:00-12:00 sunset ( ) [ ] [1] [-1] - - +"
-                                + " / , , ; : || off open days \" 24/7 pm \\u é")
-                        .split(" ", -1);
+        String[] words = ("Mo Su Mo-Fr PH SH Jan Dec Feb easter week 2027 9999 0 01 29 31 53 99999999999"
+                        + " 10:00 24:00 47:00 10:00-12:00 sunset ( ) [ ] [1] [-1] - - +"
+                        + " / , , ; : || off open days \" 24/7 pm \\u é")
+                .split(" ", -1);
         Random random = new Random(seed);
         for (int i = 0; i < 300; i++) {
-            String text =
-                    random.ints(1 + random.nextInt(6), 0, words.length)
-                            .mapToObj(word -> words[word])
-                            .collect(Collectors.joining(random.nextBoolean() ? " " : ""));
-            assertDoesNotThrow(
-                    () -> OpeningHours.of(text).map(one -> one.at(0, List.of(ZoneId.of(ZONE)))),
-                    text);
+            String text = random.ints(1 + random.nextInt(6), 0, words.length)
+                    .mapToObj(word -> words[word])
+                    .collect(Collectors.joining(random.nextBoolean() ? " " : ""));
+            assertDoesNotThrow(() -> OpeningHours.of(text).map(one -> one.at(0, List.of(ZoneId.of(ZONE)))), text);
         }
     }
 
     /** Summer time ends on 31 October 2027. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {"Sa 18:05-02:30; Su 09:10-12:00", "Fr 17:20+", "Sa 10:00-sunset", "Oct 31"})
+    @ValueSource(strings = {"Sa 18:05-02:30; Su 09:10-12:00", "Fr 17:20+", "Sa 10:00-sunset", "Oct 31"})
     void aStateHoldsForAsLongAsItIsSaidToBeSteady(String text) {
         OpeningHours hours = OpeningHours.of(text).orElseThrow();
         List<ZoneId> zones = List.of(ZoneId.of(ZONE), ZoneId.of("Europe/Kiev"));

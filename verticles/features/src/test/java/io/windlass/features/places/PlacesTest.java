@@ -48,9 +48,7 @@ class PlacesTest {
 
     @Test
     void aBusinessWithoutAnIdIsNotDoubledWhenItIsSentAgain() {
-        Object[] fields = {
-            "name", "Kiosk", "latitude", new BigDecimal("1.5"), "longitude", new BigDecimal("2.5")
-        };
+        Object[] fields = {"name", "Kiosk", "latitude", new BigDecimal("1.5"), "longitude", new BigDecimal("2.5")};
         String first = places.call("POST /v1/businesses", fields);
         String second = places.call("POST /v1/businesses", fields);
 
@@ -70,8 +68,7 @@ class PlacesTest {
         assertTrue(found.startsWith("DONE {\"total\":2,"), found);
         assertEquals(List.of("here", "near"), ids(found));
         assertTrue(found.contains("\"distance_m\":111.2"), found);
-        assertEquals(
-                List.of("here"), ids(nearby("48.2", "16.3", "category", "CAFE", "limit", "1")));
+        assertEquals(List.of("here"), ids(nearby("48.2", "16.3", "category", "CAFE", "limit", "1")));
     }
 
     @Test
@@ -131,9 +128,8 @@ class PlacesTest {
             "metadata",
             Map.of("wifi", "yes")
         };
-        String members =
-                "\"categories\":[\"cafe\",\"Bar\"],\"phone\":\"+43 1 2\","
-                        + "\"website\":\"https://cafe.example\",\"metadata\":{\"wifi\":\"yes\"}";
+        String members = "\"categories\":[\"cafe\",\"Bar\"],\"phone\":\"+43 1 2\","
+                + "\"website\":\"https://cafe.example\",\"metadata\":{\"wifi\":\"yes\"}";
         put("cafe", "48.2", "16.3", "cafe", profile);
 
         assertTrue(call("GET").contains(members), call("GET"));
@@ -161,7 +157,8 @@ class PlacesTest {
         Map<String, List<String>> model = new TreeMap<>();
         for (int step = 0; step < 150; step++) {
             String id = "b" + random.nextInt(12);
-            List<String> words = random.ints(4, 0, 3).mapToObj(word -> "w" + word).toList();
+            List<String> words =
+                    random.ints(4, 0, 3).mapToObj(word -> "w" + word).toList();
             if (random.nextInt(5) == 0) {
                 places.call("DELETE " + BUSINESS, "business_id", id);
                 model.remove(id);
@@ -195,14 +192,7 @@ class PlacesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "Łódź, lodz",
-        "Ærø, aero",
-        "Bœuf, boeuf",
-        "Đakovo, dak",
-        "Ħamrun, ham",
-        "Lodz, łódź"
-    })
+    @CsvSource({"Łódź, lodz", "Ærø, aero", "Bœuf, boeuf", "Đakovo, dak", "Ħamrun, ham", "Lodz, łódź"})
     void aLetterWithAStrokeOrALigatureIsFoundByItsPlainLetters(String name, String part) {
         put("a", "1", "1", "bar", "name", name);
 
@@ -267,9 +257,7 @@ class PlacesTest {
         put("fiji", "-17.8", "178", "bar");
         put("samoa", "-13.8", "-171.8", "bar");
 
-        String found =
-                places.call(
-                        "GET /v1/search/nearest", "latitude", "-17", "longitude", "-179", "k", "1");
+        String found = places.call("GET /v1/search/nearest", "latitude", "-17", "longitude", "-179", "k", "1");
 
         assertEquals(List.of("fiji"), ids(found));
     }
@@ -279,9 +267,7 @@ class PlacesTest {
         CalledGroup<?> several = CalledGroup.of(new PlacesFeature(), 3);
         for (int i = 0; i < 40; i++) {
             BigDecimal latitude = new BigDecimal("48.2").add(BigDecimal.valueOf(i % 7, 3));
-            Object[] business = {
-                "business_id", "b" + i, "name", "Bar", "latitude", latitude, "longitude", 16L
-            };
+            Object[] business = {"business_id", "b" + i, "name", "Bar", "latitude", latitude, "longitude", 16L};
             places.call("PUT " + BUSINESS, business);
             several.call("PUT " + BUSINESS, business);
         }
@@ -304,8 +290,7 @@ class PlacesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"-5.0E-4", "-5e-04", "-.0005", "-0.00050000000000000001041", "-0.0005e 0"})
+    @ValueSource(strings = {"-5.0E-4", "-5e-04", "-.0005", "-0.00050000000000000001041", "-0.0005e 0"})
     void numbersInAQueryAreReadAsProgramsPrintThem(String longitude) {
         put("clock", "51.4779", "-0.0005", "sight");
 
@@ -323,8 +308,7 @@ class PlacesTest {
         assertEquals("invalid-field time_zone", put("a", "1", "1", "bar", "time_zone", "Mars"));
         assertEquals("invalid-field website", put("a", "1", "1", "bar", "website", "javascript:x"));
         assertEquals(
-                "invalid-field categories/1",
-                put("a", "1", "1", "bar", "categories", List.of("a", "b".repeat(65))));
+                "invalid-field categories/1", put("a", "1", "1", "bar", "categories", List.of("a", "b".repeat(65))));
         for (String bbox : List.of("1,2,3", "1,4,3,2", "1,2,3,91", "1,2,3,x", "1,2,3,4,")) {
             assertEquals("invalid-field bbox", within(bbox));
         }
@@ -348,8 +332,7 @@ class PlacesTest {
     }
 
     private String nearby(String latitude, String longitude, Object... more) {
-        return places.call(
-                "GET /v1/search/nearby", with(more, "latitude", latitude, "longitude", longitude));
+        return places.call("GET /v1/search/nearby", with(more, "latitude", latitude, "longitude", longitude));
     }
 
     private String within(String bbox, Object... more) {

@@ -46,14 +46,13 @@ class FreeingTest {
 
     @Test
     void everyCommandButThoseOfProducersAndCompactionFreesRoom() {
-        List<String> others =
-                new QueueFeature(Unpacker.NONE)
-                        .commands().stream()
-                                .map(MessageType::name)
-                                // A condition frees room exactly if the command in it does.
-                                .filter(name -> !name.equals("Conditional queue"))
-                                .filter(name -> !isFreeing(name))
-                                .toList();
+        List<String> others = new QueueFeature(Unpacker.NONE)
+                .commands().stream()
+                        .map(MessageType::name)
+                        // A condition frees room exactly if the command in it does.
+                        .filter(name -> !name.equals("Conditional queue"))
+                        .filter(name -> !isFreeing(name))
+                        .toList();
 
         assertEquals(
                 List.of(
@@ -93,24 +92,22 @@ class FreeingTest {
 
     @Test
     void newConsumersDrawOnTheReserveAndKnownOnesNeedNone() {
-        for (Command<Topics> adding :
-                List.of(
-                        join(STRANGER, "m1", 10),
-                        join(SHIPPING, "m2", 10),
-                        join(SHIPPING, "m1", 5_000),
-                        commit(STRANGER, 0, ""),
-                        commit(SHIPPING, 1, ""),
-                        commit(SHIPPING, 0, "a longer note"),
-                        take(STRANGER))) {
+        for (Command<Topics> adding : List.of(
+                join(STRANGER, "m1", 10),
+                join(SHIPPING, "m2", 10),
+                join(SHIPPING, "m1", 5_000),
+                commit(STRANGER, 0, ""),
+                commit(SHIPPING, 1, ""),
+                commit(SHIPPING, 0, "a longer note"),
+                take(STRANGER))) {
             assertTrue(shop.admits(adding, true), adding::toString);
             assertFalse(shop.admits(adding, false), adding::toString);
         }
-        for (Command<Topics> known :
-                List.of(
-                        join(SHIPPING, "m1", 10),
-                        commit(SHIPPING, 0, ""),
-                        take(SHIPPING),
-                        new Acknowledge(SHIPPING, List.of(), true, 0, ""))) {
+        for (Command<Topics> known : List.of(
+                join(SHIPPING, "m1", 10),
+                commit(SHIPPING, 0, ""),
+                take(SHIPPING),
+                new Acknowledge(SHIPPING, List.of(), true, 0, ""))) {
             assertTrue(shop.admits(known, false), known::toString);
         }
     }
@@ -145,13 +142,8 @@ class FreeingTest {
             shop.sendAll(
                     "flood",
                     IntStream.range(0, 1_000)
-                            .mapToObj(
-                                    i ->
-                                            Map.<String, Object>of(
-                                                    "message_id",
-                                                    prefix + i,
-                                                    "deliver_at",
-                                                    "2030-01-01T00:00:00Z"))
+                            .mapToObj(i -> Map.<String, Object>of(
+                                    "message_id", prefix + i, "deliver_at", "2030-01-01T00:00:00Z"))
                             .toList());
         }
         assertEquals(1, shop.state().deadLetters.all.count());
@@ -173,29 +165,19 @@ class FreeingTest {
 
     private static PutTopic put(String topic) {
         return new PutTopic(
-                new Topic.Id(0, topic),
-                Optional.empty(),
-                Topic.Retention.of(1, Optional.empty()),
-                Optional.empty());
+                new Topic.Id(0, topic), Optional.empty(), Topic.Retention.of(1, Optional.empty()), Optional.empty());
     }
 
     private static Join join(Group.Id group, String member, int bytes) {
-        GroupMember.Protocol range =
-                new GroupMember.Protocol("range", new Bytes(ByteBuffer.allocate(bytes)));
-        return new Join(
-                group, member, true, "", new GroupMember.Times(1, 1), "consumer", List.of(range));
+        GroupMember.Protocol range = new GroupMember.Protocol("range", new Bytes(ByteBuffer.allocate(bytes)));
+        return new Join(group, member, true, "", new GroupMember.Times(1, 1), "consumer", List.of(range));
     }
 
     private static SetOffsets commit(Group.Id group, int partition, String note) {
-        return SetOffsets.byOutsider(
-                group, List.of(new SetOffsets.Offset("orders", partition, 1, note)));
+        return SetOffsets.byOutsider(group, List.of(new SetOffsets.Offset("orders", partition, 1, note)));
     }
 
     private static Take take(Group.Id group) {
-        return new Take(
-                group,
-                "m1",
-                List.of(new Portion("orders", new TopicPartition.Id(1, 0), 1, 2, 0, true)),
-                1);
+        return new Take(group, "m1", List.of(new Portion("orders", new TopicPartition.Id(1, 0), 1, 2, 0, true)), 1);
     }
 }

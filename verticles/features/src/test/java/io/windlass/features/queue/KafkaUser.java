@@ -49,52 +49,35 @@ public final class KafkaUser {
     public KafkaUser(Unpacker unpacker, int logs) {
         this.unpacker = unpacker;
         this.queue = CalledGroup.of(new QueueFeature(unpacker, true), logs).withSpreadPlans();
-        this.broker =
-                new KafkaBroker(
-                        unpacker,
-                        new SharedTable.Source() {
-                            @Override
-                            public <T extends SharedTable> T shared(Class<T> type) {
-                                return type.cast(queue.partitions().get(0).shared());
-                            }
-                        },
-                        true);
+        this.broker = new KafkaBroker(
+                unpacker,
+                new SharedTable.Source() {
+                    @Override
+                    public <T extends SharedTable> T shared(Class<T> type) {
+                        return type.cast(queue.partitions().get(0).shared());
+                    }
+                },
+                true);
     }
 
     /** Creates or changes a topic; {@code config} has names and values. */
     public void put(String topic, int partitions, String... config) {
-        List<TopicCatalog.Edit> edits =
-                IntStream.range(0, config.length / 2)
-                        .mapToObj(
-                                i ->
-                                        TopicCatalog.Edit.of(
-                                                config[2 * i], Optional.of(config[2 * i + 1])))
-                        .toList();
+        List<TopicCatalog.Edit> edits = IntStream.range(0, config.length / 2)
+                .mapToObj(i -> TopicCatalog.Edit.of(config[2 * i], Optional.of(config[2 * i + 1])))
+                .toList();
         assertInstanceOf(
                 Answer.Accepted.class,
-                queue.run(
-                        broker.change(
-                                0,
-                                new TopicCatalog.Change(
-                                        topic,
-                                        TopicCatalog.Mode.PUT,
-                                        Optional.of(partitions),
-                                        edits),
-                                false)));
+                queue.run(broker.change(
+                        0,
+                        new TopicCatalog.Change(topic, TopicCatalog.Mode.PUT, Optional.of(partitions), edits),
+                        false)));
     }
 
     public static Batch batch(List<String> messages) {
-        return BatchWriter.write(
-                messages.stream()
-                        .map(text -> text.split("=", 2))
-                        .map(
-                                parts ->
-                                        new KeyedValue(
-                                                1,
-                                                bytes(parts[0]),
-                                                bytes(parts.length > 1 ? parts[1] : ""),
-                                                List.of()))
-                        .toList());
+        return BatchWriter.write(messages.stream()
+                .map(text -> text.split("=", 2))
+                .map(parts -> new KeyedValue(1, bytes(parts[0]), bytes(parts.length > 1 ? parts[1] : ""), List.of()))
+                .toList());
     }
 
     private static Optional<ByteBuffer> bytes(String text) {
@@ -104,28 +87,24 @@ public final class KafkaUser {
     }
 
     public Answer produce(Broker.NamedPartition lane, Batch batch) {
-        return queue.submit(
-                ((Read.Good<Verb.Intent<Topics>>) broker.append(0, lane, batch.bytes())).value());
+        return queue.submit(((Read.Good<Verb.Intent<Topics>>) broker.append(0, lane, batch.bytes())).value());
     }
 
     /** One fetch. */
-    public Broker.Found fetch(
-            Broker.NamedPartition lane, long offset, int bytesMax, boolean isCommitted) {
+    public Broker.Found fetch(Broker.NamedPartition lane, long offset, int bytesMax, boolean isCommitted) {
         List<Broker.Found> found = new ArrayList<>();
         assertInstanceOf(
                 Answer.Accepted.class,
-                queue.run(
-                        broker.fetch(
-                                0,
-                                List.of(new Broker.Wanted(lane, offset, bytesMax)),
-                                new Broker.FetchLimits(1, bytesMax, 0, isCommitted),
-                                found::addAll)));
+                queue.run(broker.fetch(
+                        0,
+                        List.of(new Broker.Wanted(lane, offset, bytesMax)),
+                        new Broker.FetchLimits(1, bytesMax, 0, isCommitted),
+                        found::addAll)));
         return found.get(0);
     }
 
     /** Consumes from {@code first} to the end; every fetch must get further. */
-    public SortedMap<Long, String> consume(
-            Broker.NamedPartition lane, long first, int bytesMax, boolean isCommitted) {
+    public SortedMap<Long, String> consume(Broker.NamedPartition lane, long first, int bytesMax, boolean isCommitted) {
         SortedMap<Long, String> messages = new TreeMap<>();
         long offset = first;
         while (true) {
@@ -141,8 +120,7 @@ public final class KafkaUser {
     }
 
     /** Adds the messages of a fetch, and returns the offset of the next one. */
-    public static long decode(
-            List<ByteBuffer> pieces, Unpacker unpacker, Map<Long, String> messages) {
+    public static long decode(List<ByteBuffer> pieces, Unpacker unpacker, Map<Long, String> messages) {
         ByteBuffer all = Batches.joined(pieces);
         long next = -1;
         for (int at = 0; at < all.limit(); at += 12 + all.getInt(at + 8)) {
@@ -179,17 +157,16 @@ public final class KafkaUser {
         String offset = "earliest";
         while (!offset.equals(before)) {
             before = offset;
-            Answer page =
-                    queue.call(
-                            "GET /v1/topics/{topic}/partitions/{partition}/messages",
-                            "topic",
-                            lane.topic(),
-                            "partition",
-                            Integer.toString(lane.partition()),
-                            "offset",
-                            offset,
-                            "limit",
-                            Integer.toString(limit));
+            Answer page = queue.call(
+                    "GET /v1/topics/{topic}/partitions/{partition}/messages",
+                    "topic",
+                    lane.topic(),
+                    "partition",
+                    Integer.toString(lane.partition()),
+                    "offset",
+                    offset,
+                    "limit",
+                    Integer.toString(limit));
             add(page, lane, messages);
             offset = Long.toString(AnswerNumbers.of(page, "next_offset"));
         }
@@ -201,38 +178,33 @@ public final class KafkaUser {
         SortedMap<Long, String> messages = new TreeMap<>();
         boolean hasMore = true;
         while (hasMore) {
-            hasMore =
-                    add(
-                            queue.call(
-                                    "POST /v1/groups/{group}/poll",
-                                    "group",
-                                    group,
-                                    "member",
-                                    "m",
-                                    "topics",
-                                    List.of(lane.topic()),
-                                    "auto_ack",
-                                    true),
-                            lane,
-                            messages);
+            hasMore = add(
+                    queue.call(
+                            "POST /v1/groups/{group}/poll",
+                            "group",
+                            group,
+                            "member",
+                            "m",
+                            "topics",
+                            List.of(lane.topic()),
+                            "auto_ack",
+                            true),
+                    lane,
+                    messages);
         }
         return messages;
     }
 
     /** Adds the messages of a partition, and returns whether the answer has any at all. */
-    private static boolean add(
-            Answer answer, Broker.NamedPartition lane, Map<Long, String> messages) {
-        List<?> all = (List<?>) Members.of(((Answer.Accepted) answer).document()).get("messages");
+    private static boolean add(Answer answer, Broker.NamedPartition lane, Map<Long, String> messages) {
+        List<?> all =
+                (List<?>) Members.of(((Answer.Accepted) answer).document()).get("messages");
         for (Object one : all) {
             Map<?, ?> message = (Map<?, ?>) one;
             if (((Number) message.get("partition")).intValue() == lane.partition()) {
-                assertNull(
-                        messages.put(
-                                ((Number) message.get("offset")).longValue(),
-                                message.get("key")
-                                        + (message.get("value") instanceof String value
-                                                ? "=" + value
-                                                : "")));
+                assertNull(messages.put(
+                        ((Number) message.get("offset")).longValue(),
+                        message.get("key") + (message.get("value") instanceof String value ? "=" + value : "")));
             }
         }
         return !all.isEmpty();
@@ -240,18 +212,11 @@ public final class KafkaUser {
 
     /** Starts a transactional producer. */
     public TransactionCoordinator.Transactor init(String name, int timeoutMillis) {
-        Answer answer =
-                queue.run(
-                        broker.transactions()
-                                .init(
-                                        new TransactionCoordinator.Transactor(0, name, -1, -1),
-                                        timeoutMillis));
+        Answer answer = queue.run(
+                broker.transactions().init(new TransactionCoordinator.Transactor(0, name, -1, -1), timeoutMillis));
         assertInstanceOf(Answer.Accepted.class, answer);
         return new TransactionCoordinator.Transactor(
-                0,
-                name,
-                AnswerNumbers.of(answer, "producer"),
-                (int) AnswerNumbers.of(answer, "epoch"));
+                0, name, AnswerNumbers.of(answer, "producer"), (int) AnswerNumbers.of(answer, "epoch"));
     }
 
     /** Lets time pass, and submits the commands that become due. It runs no job and no errand. */
@@ -262,9 +227,7 @@ public final class KafkaUser {
     /** Checks that each log leads to its rows, also from a snapshot. */
     public void checkReplay() {
         queue.partitions()
-                .forEach(
-                        log ->
-                                FeatureContract.checkReplay(
-                                        queue.feature(), log, log.log().size() / 2));
+                .forEach(log -> FeatureContract.checkReplay(
+                        queue.feature(), log, log.log().size() / 2));
     }
 }

@@ -122,7 +122,8 @@ class SeveralLogsTest {
         List<String> names = Stream.of(FIRST, SECOND).sorted().toList();
 
         Answer first = queue.call("GET /v1/topics", "limit", "1");
-        Answer second = queue.call("GET /v1/topics", "cursor", values(first, "next_cursor").get(0));
+        Answer second = queue.call(
+                "GET /v1/topics", "cursor", values(first, "next_cursor").get(0));
 
         assertEquals(names.subList(0, 1), values(first, "topic"));
         assertEquals(names.subList(1, 2), values(second, "topic"));
@@ -130,29 +131,18 @@ class SeveralLogsTest {
 
     @Test
     void aFetchThatWaitedInVainForMoreReturnsTheBatchesInTheRequestedOrder() {
-        List<Broker.Wanted> wanted =
-                Stream.of(SECOND, FIRST)
-                        .map(
-                                topic ->
-                                        new Broker.Wanted(
-                                                new Broker.NamedPartition(topic, 0), 0, 1 << 20))
-                        .toList();
+        List<Broker.Wanted> wanted = Stream.of(SECOND, FIRST)
+                .map(topic -> new Broker.Wanted(new Broker.NamedPartition(topic, 0), 0, 1 << 20))
+                .toList();
         List<Broker.Found> found = new ArrayList<>();
 
-        run(
-                broker.fetch(
-                        0,
-                        wanted,
-                        new Broker.FetchLimits(10_000, 1 << 20, 1, false),
-                        found::addAll));
+        run(broker.fetch(0, wanted, new Broker.FetchLimits(10_000, 1 << 20, 1, false), found::addAll));
 
         assertEquals(
                 List.of("old " + SECOND, "old " + FIRST),
                 found.stream()
-                        .map(
-                                one ->
-                                        Batches.messages(new Batch(Batches.joined(one.batches())))
-                                                .get(0))
+                        .map(one -> Batches.messages(new Batch(Batches.joined(one.batches())))
+                                .get(0))
                         .map(one -> ReadMessage.of(0, 0, one).value().orElseThrow())
                         .toList());
     }
@@ -198,14 +188,12 @@ class SeveralLogsTest {
     }
 
     private Answer commit(MemberId member, int secondPartition) {
-        return run(
-                broker.commit(
-                        member,
-                        List.of(
-                                new Committed(new Broker.NamedPartition(FIRST, 0), 1, ""),
-                                new Committed(
-                                        new Broker.NamedPartition(SECOND, secondPartition), 1, "")),
-                        none -> {}));
+        return run(broker.commit(
+                member,
+                List.of(
+                        new Committed(new Broker.NamedPartition(FIRST, 0), 1, ""),
+                        new Committed(new Broker.NamedPartition(SECOND, secondPartition), 1, "")),
+                none -> {}));
     }
 
     private List<Committed> committed() {

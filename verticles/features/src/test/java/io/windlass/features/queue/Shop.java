@@ -109,15 +109,16 @@ public final class Shop {
     public List<String> news(LiveTopic live) {
         Answer answer = Plans.run(live.next(), List.of(queue.live()));
         return answer instanceof Answer.Accepted
-                ? live.found().stream().map(one -> JsonText.of(Answer.done(one))).toList()
+                ? live.found().stream()
+                        .map(one -> JsonText.of(Answer.done(one)))
+                        .toList()
                 : List.of();
     }
 
     /** The oldest event that the log has to keep. */
     public long needed() {
         List<Long> firsts = new ArrayList<>(List.of(Long.MAX_VALUE));
-        RetainedEvents.in(queue.live().tables().cut())
-                .forEachRange(range -> firsts.add(range.first()));
+        RetainedEvents.in(queue.live().tables().cut()).forEachRange(range -> firsts.add(range.first()));
         return Collections.min(firsts);
     }
 

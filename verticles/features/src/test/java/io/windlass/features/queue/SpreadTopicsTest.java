@@ -31,20 +31,12 @@ import org.junit.jupiter.api.Test;
 class SpreadTopicsTest {
     private static final Topic.Id ID = new Topic.Id(0, "orders");
 
-    private final CalledGroup<Topics> plain =
-            CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3);
+    private final CalledGroup<Topics> plain = CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3);
     private final CalledGroup<Topics> queue = plain.withSpreadPlans();
 
     @BeforeEach
     void create() {
-        queue.call(
-                "PUT /v1/topics/{topic}",
-                "topic",
-                "orders",
-                "partitions",
-                6L,
-                "max_deliveries",
-                1L);
+        queue.call("PUT /v1/topics/{topic}", "topic", "orders", "partitions", 6L, "max_deliveries", 1L);
     }
 
     @Test
@@ -65,21 +57,17 @@ class SpreadTopicsTest {
 
         assertEquals(
                 List.of(0, 0, 2),
-                whole.partitions().stream().map(log -> log.log().size()).sorted().toList());
+                whole.partitions().stream()
+                        .map(log -> log.log().size())
+                        .sorted()
+                        .toList());
     }
 
     @Test
     void aMessageThatTheTopicRefusesKeepsTheOthersOutOfAllLogs() {
-        queue.call(
-                "PUT /v1/topics/{topic}",
-                "topic",
-                "orders",
-                "config",
-                Map.of("cleanup.policy", "compact"));
+        queue.call("PUT /v1/topics/{topic}", "topic", "orders", "config", Map.of("cleanup.policy", "compact"));
 
-        assertInstanceOf(
-                Rejected.class,
-                post(List.of(Map.of("partition", 0L, "key", "k"), Map.of("partition", 1L))));
+        assertInstanceOf(Rejected.class, post(List.of(Map.of("partition", 0L, "key", "k"), Map.of("partition", 1L))));
         assertEquals(List.of("0", "0", "0", "0", "0", "0"), ends());
     }
 
@@ -88,9 +76,7 @@ class SpreadTopicsTest {
         for (long partition = 0; partition < 3; partition++) {
             assertEquals(
                     List.of("0"),
-                    values(
-                            post(List.of(Map.of("partition", partition, "message_id", "m"))),
-                            "partition"));
+                    values(post(List.of(Map.of("partition", partition, "message_id", "m"))), "partition"));
         }
         assertEquals(List.of("1", "0", "0", "0", "0", "0"), ends());
     }
@@ -100,40 +86,28 @@ class SpreadTopicsTest {
 
         assertInstanceOf(Rejected.class, send(0, 6));
         assertEquals(List.of("0", "0", "0", "0", "0", "0"), ends());
-        Send.Part part =
-                new Send.Part(
-                        1,
-                        Optional.empty(),
-                        0,
-                        List.of(),
-                        BatchWriter.write(
-                                List.of(
-                                        new KeyedValue(
-                                                0,
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                List.of()))));
-        assertEquals(
-                SharedTable.STALE,
-                queue.submit(new Verb.Intent<>(ID.route(), new Send(ID, List.of(part)))));
+        Send.Part part = new Send.Part(
+                1,
+                Optional.empty(),
+                0,
+                List.of(),
+                BatchWriter.write(List.of(new KeyedValue(0, Optional.empty(), Optional.empty(), List.of()))));
+        assertEquals(SharedTable.STALE, queue.submit(new Verb.Intent<>(ID.route(), new Send(ID, List.of(part)))));
     }
 
     @Test
     void deadLettersOfAllLogsAreListedInPagesAndRedriven() {
         send(0, 1, 2);
-        List<String> receipts =
-                values(group("poll", "member", "m", "topics", List.of("orders")), "receipt");
+        List<String> receipts = values(group("poll", "member", "m", "topics", List.of("orders")), "receipt");
         group("nack", "receipts", receipts);
 
-        Answer first =
-                queue.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders", "limit", "2");
-        Answer second =
-                queue.call(
-                        "GET /v1/topics/{topic}/dead-letters",
-                        "topic",
-                        "orders",
-                        "cursor",
-                        values(first, "next_cursor").get(0));
+        Answer first = queue.call("GET /v1/topics/{topic}/dead-letters", "topic", "orders", "limit", "2");
+        Answer second = queue.call(
+                "GET /v1/topics/{topic}/dead-letters",
+                "topic",
+                "orders",
+                "cursor",
+                values(first, "next_cursor").get(0));
         assertEquals(
                 List.of("0", "1", "2"),
                 Stream.of(first, second)
@@ -144,11 +118,7 @@ class SpreadTopicsTest {
                 List.of("3"),
                 values(
                         queue.call(
-                                "POST /v1/topics/{topic}/dead-letters/redrive",
-                                "topic",
-                                "orders",
-                                "reason",
-                                "mended"),
+                                "POST /v1/topics/{topic}/dead-letters/redrive", "topic", "orders", "reason", "mended"),
                         "redriven"));
     }
 
@@ -157,15 +127,12 @@ class SpreadTopicsTest {
         send(0, 1, 2);
         // The node stops after the home has decided.
         plain.call("DELETE /v1/topics/{topic}", "topic", "orders");
-        assertInstanceOf(
-                Unavailable.class, queue.call("PUT /v1/topics/{topic}", "topic", "orders"));
+        assertInstanceOf(Unavailable.class, queue.call("PUT /v1/topics/{topic}", "topic", "orders"));
 
         List<Errand<Topics>> errands = new ArrayList<>();
-        queue.ask(
-                new Verb.Inquiry<>(
-                        ID.route(),
-                        (rows, now) ->
-                                Lookup.done(errands::addAll, queue.feature().errands(rows))));
+        queue.ask(new Verb.Inquiry<>(
+                ID.route(),
+                (rows, now) -> Lookup.done(errands::addAll, queue.feature().errands(rows))));
         for (Errand<Topics> errand : errands) {
             queue.submit(new Verb.Intent<>(errand.to(), errand.command()));
             queue.submit(new Verb.Intent<>(errand.from(), errand.then()));
@@ -178,15 +145,13 @@ class SpreadTopicsTest {
     }
 
     private Answer send(long... partitions) {
-        return post(
-                LongStream.of(partitions)
-                        .mapToObj(one -> Map.of("partition", one, "value", "v"))
-                        .toList());
+        return post(LongStream.of(partitions)
+                .mapToObj(one -> Map.of("partition", one, "value", "v"))
+                .toList());
     }
 
     private Answer post(List<?> messages) {
-        return queue.call(
-                "POST /v1/topics/{topic}/messages", "topic", "orders", "messages", messages);
+        return queue.call("POST /v1/topics/{topic}/messages", "topic", "orders", "messages", messages);
     }
 
     private Answer group(String action, Object... fields) {
@@ -196,7 +161,6 @@ class SpreadTopicsTest {
     }
 
     private List<String> ends() {
-        return values(
-                queue.call("GET /v1/topics/{topic}/partitions", "topic", "orders"), "end_offset");
+        return values(queue.call("GET /v1/topics/{topic}/partitions", "topic", "orders"), "end_offset");
     }
 }

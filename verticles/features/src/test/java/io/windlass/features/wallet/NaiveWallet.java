@@ -102,9 +102,8 @@ public final class NaiveWallet {
         if (from.isCustomer && from.balance.compareTo(amount) < 0) {
             return Optional.of(WalletRejection.INSUFFICIENT_FUNDS);
         }
-        boolean fits =
-                from.balance.subtract(amount).abs().compareTo(MAX) <= 0
-                        && to.balance.add(amount).abs().compareTo(MAX) <= 0;
+        boolean fits = from.balance.subtract(amount).abs().compareTo(MAX) <= 0
+                && to.balance.add(amount).abs().compareTo(MAX) <= 0;
         return fits ? Optional.empty() : Optional.of(WalletRejection.BALANCE_OVERFLOW);
     }
 }

@@ -30,8 +30,7 @@ import java.util.stream.Stream;
  * kind of request. Outcomes, balances and business events must agree, and the books must add up.
  */
 class PartitionParityProperties {
-    private static final List<String> ACCOUNTS =
-            List.of("bank", "fees", in(1), in(2), in(3), in(4));
+    private static final List<String> ACCOUNTS = List.of("bank", "fees", in(1), in(2), in(3), in(4));
     private static final int STEPS = 120;
     private static final Pattern PLACE = Pattern.compile("(position|time|expires_at)=[^,}]*");
 
@@ -63,17 +62,13 @@ class PartitionParityProperties {
     private static Call next(Random random, List<Call> earlier) {
         int dice = random.nextInt(100);
         Map<String, Object> old =
-                earlier.isEmpty()
-                        ? leg(random, List.of())
-                        : earlier.get(random.nextInt(earlier.size())).fields;
-        Map<String, Object> fields =
-                new HashMap<>(Map.of("transaction_id", "t" + random.nextInt(STEPS * 2)));
+                earlier.isEmpty() ? leg(random, List.of()) : earlier.get(random.nextInt(earlier.size())).fields;
+        Map<String, Object> fields = new HashMap<>(Map.of("transaction_id", "t" + random.nextInt(STEPS * 2)));
         if (dice < 10 && old.get("legs") instanceof List<?> legs) {
             List<Object> turned = new ArrayList<>(legs);
             Collections.rotate(turned, 1);
             return new Call(
-                    "POST /v1/transfers/group",
-                    Map.of("transaction_id", old.get("transaction_id"), "legs", turned));
+                    "POST /v1/transfers/group", Map.of("transaction_id", old.get("transaction_id"), "legs", turned));
         }
         if (dice < 30 && old.containsKey("transaction_id")) {
             return reversal(random, old, fields);
@@ -98,29 +93,15 @@ class PartitionParityProperties {
         if (op == null) {
             fields.put("strategy", random.nextBoolean() ? "tcc" : "saga");
         }
-        return new Call(
-                op == null ? "POST /v1/transfers" : "POST /v1/holds/{hold_id}/" + op, fields);
+        return new Call(op == null ? "POST /v1/transfers" : "POST /v1/holds/{hold_id}/" + op, fields);
     }
 
-    private static Call reversal(
-            Random random, Map<String, Object> old, Map<String, Object> fields) {
+    private static Call reversal(Random random, Map<String, Object> old, Map<String, Object> fields) {
         Map<?, ?> leg =
-                old.get("legs") instanceof List<?> legs
-                        ? (Map<?, ?>) legs.get(random.nextInt(legs.size()))
-                        : old;
-        fields.putAll(
-                Map.of(
-                        "transfer_id",
-                        old.get("transaction_id"),
-                        "from_account",
-                        leg.get("from_account")));
+                old.get("legs") instanceof List<?> legs ? (Map<?, ?>) legs.get(random.nextInt(legs.size())) : old;
+        fields.putAll(Map.of("transfer_id", old.get("transaction_id"), "from_account", leg.get("from_account")));
         if (random.nextBoolean()) {
-            fields.putAll(
-                    Map.of(
-                            "amount",
-                            "1.00",
-                            "leg",
-                            old.containsKey("legs") ? (long) random.nextInt(2) : 0L));
+            fields.putAll(Map.of("amount", "1.00", "leg", old.containsKey("legs") ? (long) random.nextInt(2) : 0L));
         }
         return new Call("POST /v1/transfers/{transfer_id}/reverse", fields);
     }
@@ -129,9 +110,7 @@ class PartitionParityProperties {
     private static Map<String, Object> leg(Random random, List<Map<String, Object>> before) {
         Object brought = before.isEmpty() ? null : receiver(before.get(before.size() - 1));
         int from =
-                brought != null && random.nextBoolean()
-                        ? ACCOUNTS.indexOf(brought)
-                        : random.nextInt(ACCOUNTS.size());
+                brought != null && random.nextBoolean() ? ACCOUNTS.indexOf(brought) : random.nextInt(ACCOUNTS.size());
         int dice = random.nextInt(100);
         int to = (from + 1 + random.nextInt(dice < 55 ? ACCOUNTS.size() - 1 : 2)) % ACCOUNTS.size();
         String payer = ACCOUNTS.get(from);
@@ -148,10 +127,9 @@ class PartitionParityProperties {
         if (dice < 78) {
             return release(hold, payer);
         }
-        Map<String, Object> capture =
-                random.nextInt(4) == 0
-                        ? capture(hold, payer)
-                        : capture(hold, payer, "amount", "2.00", "final", random.nextInt(4) == 0);
+        Map<String, Object> capture = random.nextInt(4) == 0
+                ? capture(hold, payer)
+                : capture(hold, payer, "amount", "2.00", "final", random.nextInt(4) == 0);
         if (hold.endsWith("0")) {
             capture.put("to_account", ACCOUNTS.get(to));
         }
@@ -159,86 +137,54 @@ class PartitionParityProperties {
     }
 
     private static Object receiver(Map<String, Object> leg) {
-        return leg.get("hold_id") instanceof String hold
-                ? ACCOUNTS.get(hold.charAt(1) - '0')
-                : leg.get("to_account");
+        return leg.get("hold_id") instanceof String hold ? ACCOUNTS.get(hold.charAt(1) - '0') : leg.get("to_account");
     }
 
     /** Of several reasons for a refusal, the partitions may find another one first. */
     private static String outcome(PartitionedWallet wallet, Call call) {
         Answer answer = wallet.answer(call.endpoint, call.fields);
         wallet.carryAll();
-        if (answer instanceof Answer.Accepted accepted
-                && accepted.success() == Answer.Success.PENDING) {
+        if (answer instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.PENDING) {
             answer = wallet.answer(call.endpoint, call.fields);
         }
         if (answer instanceof Rejected rejected) {
-            return rejected.rejection().code().equals("idempotency-mismatch")
-                    ? "mismatch"
-                    : "refused";
+            return rejected.rejection().code().equals("idempotency-mismatch") ? "mismatch" : "refused";
         }
-        return answer instanceof Answer.Accepted accepted
-                ? accepted.success().name()
-                : JsonText.of(answer);
+        return answer instanceof Answer.Accepted accepted ? accepted.success().name() : JsonText.of(answer);
     }
 
     private static List<String> told(PartitionedWallet wallet) {
-        return all(
-                        wallet,
-                        "GET /v1/events",
-                        "events",
-                        Map.of("types", "transfer.*,hold.*,account.*"))
-                .stream()
-                .map(
-                        event ->
-                                event.get("type").equals("transfer.rejected")
-                                        ? "rejected "
-                                                + ((Map<?, ?>) event.get("data"))
-                                                        .get("transaction_id")
-                                        : event.get("type")
-                                                + PLACE.matcher(event.get("data").toString())
-                                                        .replaceAll(""))
+        return all(wallet, "GET /v1/events", "events", Map.of("types", "transfer.*,hold.*,account.*")).stream()
+                .map(event -> event.get("type").equals("transfer.rejected")
+                        ? "rejected " + ((Map<?, ?>) event.get("data")).get("transaction_id")
+                        : event.get("type")
+                                + PLACE.matcher(event.get("data").toString()).replaceAll(""))
                 .sorted()
                 .toList();
     }
 
     private static void checkBooks(PartitionedWallet wallet, Random random) {
-        List<Map<?, ?>> events =
-                all(wallet, "GET /v1/events", "events", Map.of("types", "transfer.succeeded"));
-        List<Map<?, ?>> moved =
-                events.stream().<Map<?, ?>>map(event -> (Map<?, ?>) event.get("data")).toList();
+        List<Map<?, ?>> events = all(wallet, "GET /v1/events", "events", Map.of("types", "transfer.succeeded"));
+        List<Map<?, ?>> moved = events.stream()
+                .<Map<?, ?>>map(event -> (Map<?, ?>) event.get("data"))
+                .toList();
         for (String account : ACCOUNTS) {
-            List<Map<?, ?>> own =
-                    moved.stream()
-                            .filter(
-                                    one ->
-                                            one.get("from_account").equals(account)
-                                                    || one.get("to_account").equals(account))
-                            .toList();
-            BigDecimal sum =
-                    own.stream()
-                            .map(
-                                    one ->
-                                            one.get("to_account").equals(account)
-                                                    ? money(one, "amount")
-                                                    : money(one, "amount").negate())
-                            .reduce(new BigDecimal("0.00"), BigDecimal::add);
+            List<Map<?, ?>> own = moved.stream()
+                    .filter(one -> one.get("from_account").equals(account)
+                            || one.get("to_account").equals(account))
+                    .toList();
+            BigDecimal sum = own.stream()
+                    .map(one -> one.get("to_account").equals(account)
+                            ? money(one, "amount")
+                            : money(one, "amount").negate())
+                    .reduce(new BigDecimal("0.00"), BigDecimal::add);
             has(wallet.read(account, "/balance"), "'posted':'" + sum + "'");
             assertEquals(
                     sorted(own),
-                    sorted(
-                            all(
-                                    wallet,
-                                    "GET /v1/transfers",
-                                    "transfers",
-                                    Map.of("account_id", account))),
+                    sorted(all(wallet, "GET /v1/transfers", "transfers", Map.of("account_id", account))),
                     account);
             List<Map<?, ?>> rows =
-                    all(
-                            wallet,
-                            "GET /v1/accounts/{account_id}/statement",
-                            "rows",
-                            Map.of("account_id", account));
+                    all(wallet, "GET /v1/accounts/{account_id}/statement", "rows", Map.of("account_id", account));
             assertEquals(sorted(own), sorted(rows.subList(1, rows.size())), account);
             assertEquals(sum, money(rows.get(rows.size() - 1), "balance_after"));
             Collections.reverse(rows);
@@ -261,22 +207,14 @@ class PartitionParityProperties {
     private static void checkSum(PartitionedWallet wallet, Object position) {
         List<Object> cut = new ArrayList<>(List.of(position));
         String partition = position.toString().replaceFirst(":.*", ":");
-        for (Object now :
-                (List<?>)
-                        members(
-                                        wallet.answer(
-                                                "POST /v1/balances/query",
-                                                Map.of("accounts", List.of())))
-                                .get("cut")) {
+        for (Object now : (List<?>) members(wallet.answer("POST /v1/balances/query", Map.of("accounts", List.of())))
+                .get("cut")) {
             if (!now.toString().startsWith(partition)) {
                 cut.add(now.toString().replaceFirst(":.*", ":9"));
             }
         }
         Map<String, Object> past =
-                members(
-                        wallet.answer(
-                                "POST /v1/balances/query",
-                                Map.of("accounts", ACCOUNTS, "cut", cut)));
+                members(wallet.answer("POST /v1/balances/query", Map.of("accounts", ACCOUNTS, "cut", cut)));
         assertEquals(
                 0,
                 Stream.of("balances", "in_transit")
@@ -289,12 +227,10 @@ class PartitionParityProperties {
 
     private static List<String> sorted(List<Map<?, ?>> rows) {
         return rows.stream()
-                .map(
-                        row ->
-                                Stream.of("transaction_id", "leg", "amount", "description")
-                                        .map(row::get)
-                                        .toList()
-                                        .toString())
+                .map(row -> Stream.of("transaction_id", "leg", "amount", "description")
+                        .map(row::get)
+                        .toList()
+                        .toString())
                 .sorted()
                 .toList();
     }

@@ -92,10 +92,7 @@ public final class PartitionedWallet {
     }
 
     public String open(String id, String kind, Object... more) {
-        return call(
-                "PUT /v1/accounts/{account_id}",
-                Map.of("account_id", id, "kind", kind, "currency", "USD"),
-                more);
+        return call("PUT /v1/accounts/{account_id}", Map.of("account_id", id, "kind", kind, "currency", "USD"), more);
     }
 
     public String transfer(String id, String from, String to, String amount, Object... more) {
@@ -104,16 +101,7 @@ public final class PartitionedWallet {
 
     public static Map<String, Object> order(String id, String from, String to, String amount) {
         return Map.of(
-                "transaction_id",
-                id,
-                "from_account",
-                from,
-                "to_account",
-                to,
-                "amount",
-                amount,
-                "currency",
-                "USD");
+                "transaction_id", id, "from_account", from, "to_account", to, "amount", amount, "currency", "USD");
     }
 
     /** Places a hold; with "" as {@code to} a capture has to name the receiver. */
@@ -135,8 +123,7 @@ public final class PartitionedWallet {
     }
 
     public String group(String id, Object... legs) {
-        return call(
-                "POST /v1/transfers/group", Map.of("transaction_id", id, "legs", List.of(legs)));
+        return call("POST /v1/transfers/group", Map.of("transaction_id", id, "legs", List.of(legs)));
     }
 
     /** Sends a group, carries all messages, and returns its outcome. */
@@ -153,10 +140,7 @@ public final class PartitionedWallet {
     public void checkRest() {
         carryAll();
         has(call("GET /v1/audit/in-transit", Map.of()), "'total':0");
-        has(
-                call("GET /v1/audit/trial-balance", Map.of()),
-                "'balanced':true",
-                "'in_transit':'0.00'");
+        has(call("GET /v1/audit/trial-balance", Map.of()), "'balanced':true", "'in_transit':'0.00'");
         for (LiveRun<Wallets> run : group.partitions()) {
             assertEquals(0, GroupPart.ROWS.in(run.tables().committed()).count());
             assertEquals(0, HoldClaim.ROWS.in(run.tables().committed()).count());
@@ -178,9 +162,7 @@ public final class PartitionedWallet {
 
     /** Fails unless an account has these sums. */
     public void stands(String id, String posted, String held, String incoming) {
-        has(
-                read(id, ""),
-                "'posted':'%s','held':'%s','incoming':'%s'".formatted(posted, held, incoming));
+        has(read(id, ""), "'posted':'%s','held':'%s','incoming':'%s'".formatted(posted, held, incoming));
     }
 
     /** Fails unless an answer contains all parts, in which ' stands for a double quote. */
@@ -199,15 +181,13 @@ public final class PartitionedWallet {
         for (int i = 0; i < more.length; i += 2) {
             raw.put((String) more[i], more[i + 1]);
         }
-        Endpoint<Wallets> found =
-                feature.endpoints().stream()
-                        .filter(one -> endpoint.equals(one.method() + " " + one.path()))
-                        .findFirst()
-                        .orElseThrow();
+        Endpoint<Wallets> found = feature.endpoints().stream()
+                .filter(one -> endpoint.equals(one.method() + " " + one.path()))
+                .findFirst()
+                .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
         Request request =
-                ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw)))
-                        .inFormat(writesDetails ? 3 : 2);
+                ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw))).inFormat(writesDetails ? 3 : 2);
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
             Answer answer = submit(good(submit.reader().read(request)));
             if (answer instanceof Answer.Accepted accepted) {
@@ -217,8 +197,7 @@ public final class PartitionedWallet {
             return answer;
         }
         if (found.verb() instanceof Verb.Run<Wallets> run) {
-            return Plans.run(
-                    good(run.reader().read(request)).begin(partitions), group, this::submit);
+            return Plans.run(good(run.reader().read(request)).begin(partitions), group, this::submit);
         }
         if (found.verb() instanceof Verb.Prepare<Wallets> prepare) {
             Verb.Preparation<Wallets> first = good(prepare.reader().read(request));
@@ -237,26 +216,19 @@ public final class PartitionedWallet {
     private Answer submit(Verb.Intent<Wallets> wanted) {
         Verb.Intent<Wallets> intent = wanted.in(partitions, 1);
         int partition = 1 + intent.route().partition(partitions).orElseThrow();
-        boolean isOfAccount =
-                intent.command() instanceof OpenAccount
-                        || intent.command() instanceof AccountCommand;
+        boolean isOfAccount = intent.command() instanceof OpenAccount || intent.command() instanceof AccountCommand;
         if (intent.spread().isEmpty() || partitions == 1 || !(isOfAccount || writesDetails)) {
             return submit(partition, intent.command());
         }
         Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(partitions);
-        return Plans.run(
-                first,
-                group,
-                routed -> {
-                    Answer answer =
-                            routed.command() instanceof ClaimIds && !writesDetails
-                                    ? FormatFeature.TOO_NEW
-                                    : submit(routed);
-                    if (isOfAccount) {
-                        carryAll();
-                    }
-                    return answer;
-                });
+        return Plans.run(first, group, routed -> {
+            Answer answer =
+                    routed.command() instanceof ClaimIds && !writesDetails ? FormatFeature.TOO_NEW : submit(routed);
+            if (isOfAccount) {
+                carryAll();
+            }
+            return answer;
+        });
     }
 
     /** Decides and commits a command; the clocks of all partitions go on together. */
@@ -267,14 +239,10 @@ public final class PartitionedWallet {
     }
 
     private <P> Answer survey(Survey<P> survey) {
-        return survey.join(
-                group.partitions().stream()
-                        .map(
-                                run ->
-                                        survey.part(
-                                                run.tables().cut(),
-                                                run.log().get(run.log().size() - 1).moment()))
-                        .toList());
+        return survey.join(group.partitions().stream()
+                .map(run -> survey.part(
+                        run.tables().cut(), run.log().get(run.log().size() - 1).moment()))
+                .toList());
     }
 
     /** Carries the messages from one partition to another; false if there were none. */
@@ -282,12 +250,7 @@ public final class PartitionedWallet {
         List<Command<Wallets>> steps = at(from).stepsFor(at(to));
         steps.forEach(step -> submit(to, step));
         boolean hasMessages =
-                Mail.carry(
-                        feature,
-                        committed(from),
-                        to,
-                        note -> submit(from, note),
-                        message -> submit(to, message));
+                Mail.carry(feature, committed(from), to, note -> submit(from, note), message -> submit(to, message));
         return hasMessages || !steps.isEmpty();
     }
 
@@ -295,11 +258,10 @@ public final class PartitionedWallet {
      * Carries messages until none is left, but for those from and to the partitions {@code away}.
      */
     public void carryAll(Integer... away) {
-        List<Integer> there =
-                IntStream.rangeClosed(1, partitions)
-                        .boxed()
-                        .filter(one -> !List.of(away).contains(one))
-                        .toList();
+        List<Integer> there = IntStream.rangeClosed(1, partitions)
+                .boxed()
+                .filter(one -> !List.of(away).contains(one))
+                .toList();
         boolean hasCarried = true;
         while (hasCarried) {
             hasCarried = false;

@@ -29,14 +29,7 @@ public final class WalletFixture {
     }
 
     public void open(String accountId, String kind, String currency) {
-        call(
-                "PUT /v1/accounts/{account_id}",
-                "account_id",
-                accountId,
-                "kind",
-                kind,
-                "currency",
-                currency);
+        call("PUT /v1/accounts/{account_id}", "account_id", accountId, "kind", kind, "currency", currency);
     }
 
     /**
@@ -124,8 +117,7 @@ public final class WalletFixture {
     }
 
     public String findTransfer(String id, String from) {
-        return call(
-                "GET /v1/transfers/{transaction_id}", "transaction_id", id, "from_account", from);
+        return call("GET /v1/transfers/{transaction_id}", "transaction_id", id, "from_account", from);
     }
 
     /** Takes the messages that the partition has sent to itself, until there are none. */
@@ -139,9 +131,7 @@ public final class WalletFixture {
 
     /** The messages that the partition has sent to itself, and the note that they were taken. */
     public List<Command<Wallets>> mail() {
-        return Stream.concat(
-                        Mail.of(wallet.feature(), committed()).stream(),
-                        live().stepsFor(live()).stream())
+        return Stream.concat(Mail.of(wallet.feature(), committed()).stream(), live().stepsFor(live()).stream())
                 .toList();
     }
 

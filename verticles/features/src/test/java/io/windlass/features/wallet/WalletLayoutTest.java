@@ -69,18 +69,14 @@ import org.junit.jupiter.api.TestFactory;
 class WalletLayoutTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/wallet");
     private static final WalletFeature FEATURE = new WalletFeature();
-    private static final CommandId UUID =
-            new CommandId(new Id128(0x0102030405060708L, 0x090a0b0c0d0e0f10L), "");
+    private static final CommandId UUID = new CommandId(new Id128(0x0102030405060708L, 0x090a0b0c0d0e0f10L), "");
     private static final Skips LINKS = new Skips(0x40, 0x41, 0x42);
 
     @TestFactory
     Stream<DynamicTest> eventsKeepTheirBytes() {
         return samples().entrySet().stream()
-                .map(
-                        sample ->
-                                DynamicTest.dynamicTest(
-                                        sample.getKey(),
-                                        () -> compare(sample.getKey(), sample.getValue())));
+                .map(sample ->
+                        DynamicTest.dynamicTest(sample.getKey(), () -> compare(sample.getKey(), sample.getValue())));
     }
 
     @Test
@@ -107,8 +103,7 @@ class WalletLayoutTest {
         for (WalletRejection rejection : WalletRejection.values()) {
             lines.add(rejection.number() + " " + rejection.code() + " " + rejection.status());
         }
-        MalformedCodes.all()
-                .forEach((code, number) -> lines.add(number + " " + code + " malformed"));
+        MalformedCodes.all().forEach((code, number) -> lines.add(number + " " + code + " malformed"));
         for (Endpoint<Wallets> endpoint : WalletEndpoints.ALL) {
             lines.add(endpoint.number() + " " + endpoint.method() + " " + endpoint.path());
         }
@@ -124,21 +119,15 @@ class WalletLayoutTest {
         samples.put(
                 "AccountOpened",
                 new AccountEvent.AccountOpened(
-                        0x66,
-                        new OpenAccount(7, "alice", 0x99, AccountKind.SYSTEM, 0x55, metadata)));
-        samples.put(
-                "AccountFrozen",
-                new AccountEvent.AccountFrozen(Direction.CREDIT, change, "lost card"));
+                        0x66, new OpenAccount(7, "alice", 0x99, AccountKind.SYSTEM, 0x55, metadata)));
+        samples.put("AccountFrozen", new AccountEvent.AccountFrozen(Direction.CREDIT, change, "lost card"));
         samples.put("AccountUnfrozen", new AccountEvent.AccountUnfrozen(change, ""));
         samples.put("AccountClosed", new AccountEvent.AccountClosed(change));
         samples.put("LimitSet", new AccountEvent.LimitSet(change));
-        samples.put(
-                "Transferred",
-                new Transferred(UUID, 7, 0x99, 0x31, 0x32, side(0x33, 0), side(0x34, 0)));
+        samples.put("Transferred", new Transferred(UUID, 7, 0x99, 0x31, 0x32, side(0x33, 0), side(0x34, 0)));
         samples.put(
                 "Transferred-tail",
-                new Transferred(
-                        CommandId.of("t-1"), 7, 0x99, 0x31, 0x32, side(0x33, 1), side(0x34, 3)));
+                new Transferred(CommandId.of("t-1"), 7, 0x99, 0x31, 0x32, side(0x33, 1), side(0x34, 3)));
         samples.put(
                 "TransferRefused",
                 new TransferRefused(
@@ -163,9 +152,7 @@ class WalletLayoutTest {
                         0,
                         new TransferRefused.Party(0, "alice"),
                         new TransferRefused.Party(0, "bob")));
-        samples.put(
-                "CurrencyRegistered",
-                new CurrencyEvent.CurrencyRegistered(2, 165, 3, "POINT", "Point"));
+        samples.put("CurrencyRegistered", new CurrencyEvent.CurrencyRegistered(2, 165, 3, "POINT", "Point"));
         samples.put("EditionAdopted", new CurrencyEvent.EditionAdopted(1, 1));
         samples.putAll(crossings());
         samples.putAll(orders());
@@ -191,27 +178,15 @@ class WalletLayoutTest {
         Id128 source = transfer.from().name();
         WalletRejection frozen = WalletRejection.DESTINATION_FROZEN;
         EndTransfer done =
-                new EndTransfer(
-                        new Arrival(0x301, 0x42),
-                        source,
-                        UUID.value(),
-                        Optional.empty(),
-                        0x51,
-                        0x52,
-                        0x53);
+                new EndTransfer(new Arrival(0x301, 0x42), source, UUID.value(), Optional.empty(), 0x51, 0x52, 0x53);
         Touched plain = new Touched(0x33, 0x34, 0x35, 0x36, 0, Skips.NONE);
         Touched linked = new Touched(0x33, 0x34, 0x35, 0x36, 3, LINKS);
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("TransferReserved", new TransferReserved(across, plain));
         samples.put("TransferReserved-tail", new TransferReserved(across, linked));
-        samples.put(
-                "ReserveRefused",
-                new ReserveRefused(across, WalletRejection.INSUFFICIENT_FUNDS, 0x30));
-        samples.put(
-                "CreditDecided", new CreditDecided(credit, Optional.empty(), Optional.of(plain)));
-        samples.put(
-                "CreditDecided-tail",
-                new CreditDecided(credit, Optional.of(frozen), Optional.empty()));
+        samples.put("ReserveRefused", new ReserveRefused(across, WalletRejection.INSUFFICIENT_FUNDS, 0x30));
+        samples.put("CreditDecided", new CreditDecided(credit, Optional.empty(), Optional.of(plain)));
+        samples.put("CreditDecided-tail", new CreditDecided(credit, Optional.of(frozen), Optional.empty()));
         samples.put("TransferEnded", new TransferEnded(done, transfer, 3, 0x61, 0x62, plain));
         byte[] confirmed = new Sink(12).u32(0x301).u64(0x43).toBytes();
         MessageType<Event<Wallets>> type = Crossings.CHANNELS.event();
@@ -224,8 +199,7 @@ class WalletLayoutTest {
         Arrival arrival = new Arrival(0x106, 0x41);
         Transfer transfer = Transfer.of(CommandId.of("t-1"), 7, "alice", "bob", 0x31, 0x99);
         OrderTransfer order = new OrderTransfer(arrival, 0x0605, "h1:1", transfer, 3);
-        OpenAccount opening =
-                new OpenAccount(7, "hotel:h1", 0x99, AccountKind.SYSTEM, 0, Metadata.NONE);
+        OpenAccount opening = new OpenAccount(7, "hotel:h1", 0x99, AccountKind.SYSTEM, 0, Metadata.NONE);
         return Map.of(
                 "TransferOrdered",
                 new TransferOrdered(order, true, 0x32, 0x33),
@@ -240,11 +214,10 @@ class WalletLayoutTest {
     private static void compare(String name, Event<Wallets> event) throws IOException {
         byte[] bytes = bytes(event);
         golden(name + "-v1.hex", lines(bytes));
-        MessageType<Event<Wallets>> type =
-                FEATURE.events().stream()
-                        .filter(one -> one.number() == event.type())
-                        .findFirst()
-                        .orElseThrow();
+        MessageType<Event<Wallets>> type = FEATURE.events().stream()
+                .filter(one -> one.number() == event.type())
+                .findFirst()
+                .orElseThrow();
         assertEquals(event, type.read(new Source(bytes)));
         assertEquals(event.asShown().type(), event.shownType());
         assertEquals(event.shownType(), FEATURE.shownType(type, new Source(bytes)));

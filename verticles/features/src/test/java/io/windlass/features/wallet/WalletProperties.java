@@ -36,9 +36,7 @@ class WalletProperties {
             int from = random.nextInt(ACCOUNTS.size());
             int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
             long amount =
-                    random.nextInt(8) == 0
-                            ? 1 + (random.nextLong() & Long.MAX_VALUE - 1)
-                            : 1 + random.nextInt(1_000);
+                    random.nextInt(8) == 0 ? 1 + (random.nextLong() & Long.MAX_VALUE - 1) : 1 + random.nextInt(1_000);
             transfer("t-" + random.nextInt(STEPS), ACCOUNTS.get(from), ACCOUNTS.get(to), amount);
             compare();
         }

@@ -14,14 +14,13 @@ class SignatureTest {
     /** The example of the specification's own libraries. */
     @Test
     void theSignatureIsThatOfStandardWebhooks() {
-        HttpCall call =
-                StandardWebhooks.post(
-                        0,
-                        "http://127.0.0.1/",
-                        List.of(SECRET),
-                        "msg_p5jXN8AQM9LWM0D4loKWxJek",
-                        1_614_265_330,
-                        "{\"test\": 2432232314}");
+        HttpCall call = StandardWebhooks.post(
+                0,
+                "http://127.0.0.1/",
+                List.of(SECRET),
+                "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                1_614_265_330,
+                "{\"test\": 2432232314}");
         assertEquals(
                 "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
                 call.headers().get("webhook-signature"));
@@ -30,24 +29,16 @@ class SignatureTest {
     @Test
     void eachAttemptIsSignedForItsTime() {
         Webhook webhook =
-                new Webhook(
-                        new Webhook.Id(0, "w1"),
-                        new Webhook.Wish("http://127.0.0.1/", List.of("a")),
-                        1,
-                        SECRET);
+                new Webhook(new Webhook.Id(0, "w1"), new Webhook.Wish("http://127.0.0.1/", List.of("a")), 1, SECRET);
         Delivery.News news = new Delivery.News(7, 0, "a", "{\"x\":1}");
-        HttpCall first =
-                webhook.request(news, new Standing(webhook.id(), false, "", 0), 5_000_000_000L);
-        HttpCall second =
-                webhook.request(news, new Standing(webhook.id(), false, "", 0), 6_000_000_000L);
+        HttpCall first = webhook.request(news, new Standing(webhook.id(), false, "", 0), 5_000_000_000L);
+        HttpCall second = webhook.request(news, new Standing(webhook.id(), false, "", 0), 6_000_000_000L);
         assertEquals(
-                "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\","
-                        + "\"data\":{\"x\":1}}",
+                "{\"type\":\"a\",\"timestamp\":\"1970-01-01T00:00:00.000000000Z\"," + "\"data\":{\"x\":1}}",
                 first.body());
         assertEquals("5", first.headers().get("webhook-timestamp"));
         assertEquals("msg_7", second.headers().get("webhook-id"));
         assertNotEquals(
-                first.headers().get("webhook-signature"),
-                second.headers().get("webhook-signature"));
+                first.headers().get("webhook-signature"), second.headers().get("webhook-signature"));
     }
 }

@@ -35,8 +35,7 @@ class WebhooksContractTest {
     void aRunMeetsAllThereIs() {
         // The first is logged during an upgrade; WebhooksTest has the second.
         Set<String> elsewhere = Set.of("Announced", "AttemptRefused");
-        assertEquals(
-                Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, elsewhere::contains));
+        assertEquals(Set.of(), FeatureContract.eventsNotMet(feature, 30, 2_000, elsewhere::contains));
         assertEquals(Set.of(), FeatureContract.answersNotMet(feature, 30, 2_000));
     }
 }

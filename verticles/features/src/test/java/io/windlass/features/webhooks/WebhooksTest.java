@@ -82,13 +82,10 @@ class WebhooksTest {
     @Test
     void whatASystemAnnouncesIsAnObjectAsTheEndpointWantsIt() {
         NodeCall call =
-                WebhooksFeature.call(
-                        new Announcement(
-                                7, "m1", "payment.failed", out -> out.text("payment_id", "p1")));
+                WebhooksFeature.call(new Announcement(7, "m1", "payment.failed", out -> out.text("payment_id", "p1")));
 
         assertEquals(
-                "{\"message_id\":\"m1\",\"event\":\"payment.failed\","
-                        + "\"data\":{\"payment_id\":\"p1\"}}",
+                "{\"message_id\":\"m1\",\"event\":\"payment.failed\"," + "\"data\":{\"payment_id\":\"p1\"}}",
                 JsonText.of(call.body()));
     }
 
@@ -114,7 +111,8 @@ class WebhooksTest {
             last = retry.nextNanos();
             retry = retry.again(last, WebhooksEvent.PLAN);
         }
-        assertTrue(last > Duration.ofHours(68).toNanos() && last < Duration.ofDays(3).toNanos());
+        assertTrue(last > Duration.ofHours(68).toNanos()
+                && last < Duration.ofDays(3).toNanos());
         assertTrue(retry.attempts() < 40);
     }
 
@@ -167,7 +165,8 @@ class WebhooksTest {
         put("w1", "a");
         announce("m1", "a");
         Webhooks committed = feature.state(called.live().tables().committed());
-        Effect<Webhooks> first = feature.effects(committed, now + 1_000_000_000L).get(0);
+        Effect<Webhooks> first =
+                feature.effects(committed, now + 1_000_000_000L).get(0);
 
         called.call(
                 "POST /v1/webhooks/{webhook_id}/deliveries/{delivery_id}/resend",
@@ -179,9 +178,7 @@ class WebhooksTest {
         called.live().commitAll();
 
         assertEquals(1, send(Duration.ofSeconds(1), OK).size());
-        assertTrue(
-                deliveries("w1").contains("\"status\":\"delivered\",\"attempts\":2"),
-                deliveries("w1"));
+        assertTrue(deliveries("w1").contains("\"status\":\"delivered\",\"attempts\":2"), deliveries("w1"));
     }
 
     @Test
@@ -216,26 +213,10 @@ class WebhooksTest {
     void bothSecretsSignDuringTheOverlapOfARotation() {
         WebhooksFeature drawing = new WebhooksFeature(new Random(1)::nextLong, Set.of());
         CalledFeature<Webhooks> node = new CalledFeature<>(drawing);
-        String old =
-                secret(
-                        node.call(
-                                "PUT /v1/webhooks/{webhook_id}",
-                                "webhook_id",
-                                "w",
-                                "url",
-                                "http://a/",
-                                "events",
-                                List.of("a")));
-        String young =
-                secret(node.call("POST /v1/webhooks/{webhook_id}/secret", "webhook_id", "w"));
-        node.call(
-                "POST /v1/webhooks/announcements",
-                "message_id",
-                "m",
-                "event",
-                "a",
-                "data",
-                Map.of());
+        String old = secret(node.call(
+                "PUT /v1/webhooks/{webhook_id}", "webhook_id", "w", "url", "http://a/", "events", List.of("a")));
+        String young = secret(node.call("POST /v1/webhooks/{webhook_id}/secret", "webhook_id", "w"));
+        node.call("POST /v1/webhooks/announcements", "message_id", "m", "event", "a", "data", Map.of());
         Webhooks committed = drawing.state(node.live().tables().committed());
 
         for (long hours : List.of(23L, 25L)) {
@@ -252,8 +233,7 @@ class WebhooksTest {
                             nanos / 1_000_000_000,
                             sent.body()),
                     sent);
-            assertEquals(
-                    secrets.size(), sent.headers().get("webhook-signature").split(" ", -1).length);
+            assertEquals(secrets.size(), sent.headers().get("webhook-signature").split(" ", -1).length);
         }
     }
 
@@ -266,14 +246,7 @@ class WebhooksTest {
         Set<String> ids = new HashSet<>();
         for (long timeNanos : List.of(now, now + 1_000_000_000)) {
             CalledFeature<Webhooks> node = new CalledFeature<>(feature);
-            node.call(
-                    "PUT /v1/webhooks/{webhook_id}",
-                    "webhook_id",
-                    "w",
-                    "url",
-                    "http://a/",
-                    "events",
-                    List.of("a"));
+            node.call("PUT /v1/webhooks/{webhook_id}", "webhook_id", "w", "url", "http://a/", "events", List.of("a"));
             Webhooks state = feature.state(node.live().tables().decided());
             Moment moment = new Moment(1, 17, timeNanos);
             var announce = new WebhooksCommand.Announce(0, CommandId.of("m"), "a", "{}");
@@ -283,12 +256,11 @@ class WebhooksTest {
                     .get(0)
                     .evolve(state, moment);
 
-            ids.add(
-                    state.deliveries
-                            .find(new Delivery.Id(0, "w", 1))
-                            .orElseThrow()
-                            .news()
-                            .messageId());
+            ids.add(state.deliveries
+                    .find(new Delivery.Id(0, "w", 1))
+                    .orElseThrow()
+                    .news()
+                    .messageId());
         }
         assertEquals(2, ids.size());
     }
@@ -297,16 +269,13 @@ class WebhooksTest {
     void thePasswordOfAUrlIsSentAndNeverShown() {
         String put = "PUT /v1/webhooks/{webhook_id}";
         String url = "https://ann:made-up@shop.example/a";
-        String shown =
-                called.call(put, "webhook_id", "w1", "url", url, "events", List.of("a"))
-                        + called.call("GET /v1/webhooks");
+        String shown = called.call(put, "webhook_id", "w1", "url", url, "events", List.of("a"))
+                + called.call("GET /v1/webhooks");
         announce("m1", "a");
 
         assertEquals(List.of(url), send(Duration.ofSeconds(1), OK));
         assertFalse(shown.contains("made-up"), shown);
-        String back =
-                called.call(
-                        put, "webhook_id", "w1", "url", Urls.masked(url), "events", List.of("a"));
+        String back = called.call(put, "webhook_id", "w1", "url", Urls.masked(url), "events", List.of("a"));
         assertTrue(back.contains("invalid-field"), back);
     }
 }

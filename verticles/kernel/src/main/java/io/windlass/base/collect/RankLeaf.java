@@ -29,9 +29,7 @@ final class RankLeaf {
     }
 
     static long score(long[] leaf, int at) {
-        return leaf[WORDS] == 1
-                ? leaf[TOP] - (leaf[HEAD + at] >>> OFFSET_BITS)
-                : leaf[HEAD + 2 * at];
+        return leaf[WORDS] == 1 ? leaf[TOP] - (leaf[HEAD + at] >>> OFFSET_BITS) : leaf[HEAD + 2 * at];
     }
 
     static int member(long[] leaf, int at) {

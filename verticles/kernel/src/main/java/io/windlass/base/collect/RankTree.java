@@ -217,9 +217,7 @@ public final class RankTree {
         if (last <= 0 || !isBefore(score, member, above.scores[last], above.members[last])) {
             return Math.max(0, last);
         }
-        int begun =
-                prefixLength(
-                        last, at -> !isBefore(score, member, above.scores[at], above.members[at]));
+        int begun = prefixLength(last, at -> !isBefore(score, member, above.scores[at], above.members[at]));
         return Math.max(0, begun - 1);
     }
 
@@ -230,8 +228,7 @@ public final class RankTree {
             at++;
         }
         Invariant.hold(
-                at < count && RankLeaf.score(leaf, at) == score,
-                "the member is not in the tree with this score");
+                at < count && RankLeaf.score(leaf, at) == score, "the member is not in the tree with this score");
         return at;
     }
 
@@ -245,9 +242,7 @@ public final class RankTree {
         if (order.isBefore(RankLeaf.member(leaf, high - 1), member)) {
             return high;
         }
-        return low
-                + prefixLength(
-                        high - low, at -> order.isBefore(RankLeaf.member(leaf, low + at), member));
+        return low + prefixLength(high - low, at -> order.isBefore(RankLeaf.member(leaf, low + at), member));
     }
 
     /**
@@ -269,9 +264,7 @@ public final class RankTree {
     }
 
     private boolean isBefore(long score, int member, long otherScore, int other) {
-        return score != otherScore
-                ? score > otherScore
-                : member != other && order.isBefore(member, other);
+        return score != otherScore ? score > otherScore : member != other && order.isBefore(member, other);
     }
 
     /** Counts the entries before this one that are not tied with it. */
@@ -290,15 +283,12 @@ public final class RankTree {
 
     /** Counts the children of {@code node} whose first entry is ahead of the given entry. */
     private int ahead(RankNode node, long score, int member) {
-        return prefixLength(
-                node.count, at -> isAhead(node.scores[at], node.members[at], score, member));
+        return prefixLength(node.count, at -> isAhead(node.scores[at], node.members[at], score, member));
     }
 
     /** Counts the entries of {@code leaf} that are ahead of the given entry. */
     private int ahead(long[] leaf, int count, long score, int member) {
-        return prefixLength(
-                count,
-                at -> isAhead(RankLeaf.score(leaf, at), RankLeaf.member(leaf, at), score, member));
+        return prefixLength(count, at -> isAhead(RankLeaf.score(leaf, at), RankLeaf.member(leaf, at), score, member));
     }
 
     private boolean isAhead(long score, int member, long otherScore, int other) {

@@ -49,10 +49,9 @@ public record CsvFile(Text text, Quotes quotes) {
     public List<Character> separators() throws IOException {
         try (BufferedReader lines = text.open()) {
             String line = Optional.ofNullable(lines.readLine()).orElse("").replace("\uFEFF", "");
-            char named =
-                    line.startsWith(SEPARATOR_LINE) && line.length() > SEPARATOR_LINE.length()
-                            ? line.charAt(SEPARATOR_LINE.length())
-                            : '"';
+            char named = line.startsWith(SEPARATOR_LINE) && line.length() > SEPARATOR_LINE.length()
+                    ? line.charAt(SEPARATOR_LINE.length())
+                    : '"';
             return Stream.concat(Stream.of(named), SEPARATORS.stream())
                     .filter(one -> one != '"')
                     .distinct()

@@ -33,14 +33,13 @@ public final class CsvReader implements Closeable {
     CsvReader(BufferedReader text, char separator, CsvFile.Quotes quotes) throws IOException {
         boolean isLenient = quotes == CsvFile.Quotes.LENIENT;
         this.text = text;
-        this.format =
-                CSVFormat.RFC4180
-                        .builder()
-                        .setDelimiter(separator)
-                        .setIgnoreSurroundingSpaces(separator != '\t')
-                        .setLenientEof(isLenient)
-                        .setTrailingData(isLenient)
-                        .get();
+        this.format = CSVFormat.RFC4180
+                .builder()
+                .setDelimiter(separator)
+                .setIgnoreSurroundingSpaces(separator != '\t')
+                .setLenientEof(isLenient)
+                .setTrailingData(isLenient)
+                .get();
         this.records = isLenient ? Optional.of(format.parse(text).iterator()) : Optional.empty();
     }
 

@@ -79,9 +79,7 @@ public final class Centre {
     /** The steps of longitude to a cell; 0 if the centre's meridian goes through it. */
     private long asideMin(Cell cell) {
         long behindWest = (Integer.toUnsignedLong(across) - cell.across()) & (MAP - 1);
-        return behindWest < cell.width()
-                ? 0
-                : Math.min(behindWest - cell.width(), MAP - behindWest);
+        return behindWest < cell.width() ? 0 : Math.min(behindWest - cell.width(), MAP - behindWest);
     }
 
     /** The steps of longitude to the farther edge of a cell, or half the way round. */

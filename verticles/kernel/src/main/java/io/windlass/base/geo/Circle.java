@@ -45,10 +45,7 @@ public record Circle(Coordinates centre, double radiusMetres) {
         long south = Math.max(0, up - height);
         long north = Math.min(MAP - 1, up + height);
         boolean hasPole = StrictMath.abs(latitude) + radius >= StrictMath.PI / 2;
-        double aside =
-                hasPole
-                        ? StrictMath.PI
-                        : StrictMath.asin(StrictMath.sin(radius) / StrictMath.cos(latitude));
+        double aside = hasPole ? StrictMath.PI : StrictMath.asin(StrictMath.sin(radius) / StrictMath.cos(latitude));
         long width = steps(aside / StrictMath.PI / 2);
         return width >= MAP / 2
                 ? new Box(0, MAP - 1, south, north)

@@ -38,18 +38,17 @@ public final class CircleSearch {
     /** A page cursor: a distance, and a position among the members at exactly that distance. */
     public interface Start {
         /** The start of the first page. */
-        Start NEAREST =
-                new Start() {
-                    @Override
-                    public double haversine() {
-                        return -1;
-                    }
+        Start NEAREST = new Start() {
+            @Override
+            public double haversine() {
+                return -1;
+            }
 
-                    @Override
-                    public boolean isBehind(int member) {
-                        return true;
-                    }
-                };
+            @Override
+            public boolean isBehind(int member) {
+                return true;
+            }
+        };
 
         /** The distance, in the form of {@link Found#haversine}. */
         double haversine();
@@ -99,8 +98,7 @@ public final class CircleSearch {
     /** Returns up to {@code countMax} (at least 1) nearest points after {@code start}. */
     public List<Found> nearest(Start start, int countMax) {
         Page page = new Page(start, countMax);
-        PriorityQueue<Waiting> queue =
-                new PriorityQueue<>(Comparator.comparingDouble(Waiting::haversine));
+        PriorityQueue<Waiting> queue = new PriorityQueue<>(Comparator.comparingDouble(Waiting::haversine));
         offer(index.blocks(circle), page, queue);
         while (!queue.isEmpty() && queue.peek().haversine <= page.limit) {
             CellPoints block = queue.remove().block;
@@ -246,9 +244,7 @@ public final class CircleSearch {
         }
 
         private boolean isBefore(double haversine, int member, int at) {
-            return haversine != haversines[at]
-                    ? haversine < haversines[at]
-                    : members.compare(member, found[at]) < 0;
+            return haversine != haversines[at] ? haversine < haversines[at] : members.compare(member, found[at]) < 0;
         }
 
         List<Found> found() {

@@ -22,9 +22,7 @@ public record Coordinates(int latitudeUnits, int longitudeUnits) {
      * @throws IllegalArgumentException if a value is not a number or out of range
      */
     public static Coordinates ofDegrees(double latitude, double longitude) {
-        return new Coordinates(
-                units("latitude", latitude, LATITUDE_MAX),
-                units("longitude", longitude, LONGITUDE_MAX));
+        return new Coordinates(units("latitude", latitude, LATITUDE_MAX), units("longitude", longitude, LONGITUDE_MAX));
     }
 
     /** Unpacks a result of {@link #packed}. */

@@ -41,8 +41,7 @@ public record Rectangle(long across, long width, long south, long north) {
     boolean touches(Cell cell) {
         return cell.up() <= north
                 && cell.up() + cell.height() > south
-                && (((cell.across() - across) & LAST) <= width
-                        || ((across - cell.across()) & LAST) < cell.width());
+                && (((cell.across() - across) & LAST) <= width || ((across - cell.across()) & LAST) < cell.width());
     }
 
     /** Whether all places of {@code cell} are in the rectangle. */

@@ -45,8 +45,7 @@ public final class TimeZoneMap {
     }
 
     private static TimeZoneMap load() {
-        try (InputStream in =
-                new GZIPInputStream(TimeZoneMap.class.getResourceAsStream("time-zones.gz"))) {
+        try (InputStream in = new GZIPInputStream(TimeZoneMap.class.getResourceAsStream("time-zones.gz"))) {
             return new TimeZoneMap(new DataInputStream(in));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -8,12 +8,10 @@ public final class Urls {
     public static final String MASK = "xxxxx";
 
     /** The regular expression for the part of a URL after its scheme and its login. */
-    public static final String HOST_AND_PATH =
-            "[A-Za-z0-9._\\[\\]:-]+([/?][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@-]*)?$";
+    public static final String HOST_AND_PATH = "[A-Za-z0-9._\\[\\]:-]+([/?][A-Za-z0-9._~:/?\\[\\]!$&'()*+,;=%@-]*)?$";
 
     /** The regular expression for an HTTP URL with {@code user:password@}. */
-    public static final String WITH_LOGIN =
-            "^https?://[A-Za-z0-9._~!$&'()*+,;=%:-]*@" + HOST_AND_PATH;
+    public static final String WITH_LOGIN = "^https?://[A-Za-z0-9._~!$&'()*+,;=%:-]*@" + HOST_AND_PATH;
 
     private static final Pattern PASSWORD = Pattern.compile("(://[^/?#\\s:\"]*:)[^/?#\\s\"]*@");
 

@@ -67,7 +67,6 @@ public sealed interface Answer permits Answer.Accepted, Rejected, Malformed, Una
 
     /** Whether a command was refused because rows had changed since they were read. */
     default boolean isStale() {
-        return this instanceof Rejected rejected
-                && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
+        return this instanceof Rejected rejected && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
     }
 }

@@ -12,14 +12,11 @@ import java.util.Optional;
 public record Unavailable(Reason reason, String detail) implements Answer {
     /** The answer to a request that failed with an exception, which is logged. */
     public static final Unavailable FAILED =
-            new Unavailable(
-                    Reason.FAILED, "internal error, outcome unknown: retry with the same id");
+            new Unavailable(Reason.FAILED, "internal error, outcome unknown: retry with the same id");
 
     /** The answer while a change of all partitions has not reached some of them. */
-    public static final Unavailable UNDER_WAY =
-            new Unavailable(
-                    Reason.OUTCOME_UNKNOWN,
-                    "the change has not reached every partition yet: send the same request again");
+    public static final Unavailable UNDER_WAY = new Unavailable(
+            Reason.OUTCOME_UNKNOWN, "the change has not reached every partition yet: send the same request again");
 
     /** The reason for which a request cannot be served now. */
     public enum Reason {

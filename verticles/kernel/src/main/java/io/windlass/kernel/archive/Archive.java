@@ -101,8 +101,7 @@ public final class Archive implements Closeable {
      * @param time the timestamp in the key's id, see {@link RowsToSeal#time}
      * @throws DamagedArchiveException if a block is corrupt
      */
-    public Optional<long[]> find(String table, long hash, long time, long[] key)
-            throws IOException {
+    public Optional<long[]> find(String table, long hash, long time, long[] key) throws IOException {
         ArchivedTable found = tables.get(table);
         Invariant.hold(found != null, "a row is looked for in files that are not open");
         return found.find(hash, time, key);
@@ -116,8 +115,7 @@ public final class Archive implements Closeable {
      * @param scopes the first key words of the rows that are still looked up, as of the same cut
      */
     public SealedThinning thinning(List<SealedFileInfo> named, int from, Set<Long> scopes) {
-        return new SealedThinning(
-                disk, open, table(named.get(0).shape().table()), named, from, scopes);
+        return new SealedThinning(disk, open, table(named.get(0).shape().table()), named, from, scopes);
     }
 
     /**
@@ -135,17 +133,13 @@ public final class Archive implements Closeable {
 
     private ArchivedTable table(String name) {
         return tables.computeIfAbsent(
-                name,
-                any ->
-                        new ArchivedTable(
-                                disk,
-                                filter -> files.filter(name + "-" + filter),
-                                this::filterShare));
+                name, any -> new ArchivedTable(disk, filter -> files.filter(name + "-" + filter), this::filterShare));
     }
 
     /** Tables with small files keep to a small budget of their own, so they take no share. */
     private long filterShare() {
-        long large = tables.values().stream().filter(ArchivedTable::hasLargeFiles).count();
+        long large =
+                tables.values().stream().filter(ArchivedTable::hasLargeFiles).count();
         return filterBytes.getAsLong() / Math.max(1, large);
     }
 }

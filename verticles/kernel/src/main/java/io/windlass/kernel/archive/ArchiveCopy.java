@@ -38,8 +38,7 @@ public final class ArchiveCopy {
         try (SealedFileCache open = new SealedFileCache(disk, files)) {
             for (SealedFileInfo holding : holdings) {
                 String path = files.path(holding);
-                SealedFile.open(holding, open)
-                        .copy(piece -> target.append(path, ByteBuffer.wrap(piece)));
+                SealedFile.open(holding, open).copy(piece -> target.append(path, ByteBuffer.wrap(piece)));
             }
         }
     }

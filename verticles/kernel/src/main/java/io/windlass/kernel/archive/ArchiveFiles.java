@@ -44,6 +44,8 @@ final class ArchiveFiles {
     }
 
     List<String> names() throws IOException {
-        return disk.list(directory).stream().filter(name -> name.endsWith(SUFFIX)).toList();
+        return disk.list(directory).stream()
+                .filter(name -> name.endsWith(SUFFIX))
+                .toList();
     }
 }

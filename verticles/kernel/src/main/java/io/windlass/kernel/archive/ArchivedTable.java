@@ -41,18 +41,16 @@ final class ArchivedTable {
     ArchivedTable(Disk disk, UnaryOperator<String> filterPath, LongSupplier filterBytes) {
         this.memory = new FilterMemory(this::budget);
         this.filterBytes = filterBytes;
-        this.timed =
-                new FilterChain(
-                        disk,
-                        number -> filterPath.apply("timed-" + number),
-                        file -> files.get(file).timedHashes(),
-                        memory);
-        this.others =
-                new FilterChain(
-                        disk,
-                        number -> filterPath.apply("other-" + number),
-                        file -> files.get(file).otherHashes(),
-                        memory);
+        this.timed = new FilterChain(
+                disk,
+                number -> filterPath.apply("timed-" + number),
+                file -> files.get(file).timedHashes(),
+                memory);
+        this.others = new FilterChain(
+                disk,
+                number -> filterPath.apply("other-" + number),
+                file -> files.get(file).otherHashes(),
+                memory);
     }
 
     /**
@@ -125,16 +123,14 @@ final class ArchivedTable {
      * @param isTimed true to search only files whose time range contains the key's time, false for
      *     only the others
      */
-    private Optional<long[]> find(List<FilterRun> runs, int end, boolean isTimed, Sought sought)
-            throws IOException {
+    private Optional<long[]> find(List<FilterRun> runs, int end, boolean isTimed, Sought sought) throws IOException {
         int endOfRun = end;
         for (int i = runs.size() - 1; i >= 0; i--) {
             FilterRun run = runs.get(i);
             if (run.mayHold(sought.hash, sought.time)) {
-                Optional<long[]> found =
-                        run.parts().isEmpty()
-                                ? find(run.first(), endOfRun, isTimed, sought)
-                                : find(run.parts(), endOfRun, isTimed, sought);
+                Optional<long[]> found = run.parts().isEmpty()
+                        ? find(run.first(), endOfRun, isTimed, sought)
+                        : find(run.parts(), endOfRun, isTimed, sought);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -144,8 +140,7 @@ final class ArchivedTable {
         return Optional.empty();
     }
 
-    private Optional<long[]> find(int first, int end, boolean isTimed, Sought sought)
-            throws IOException {
+    private Optional<long[]> find(int first, int end, boolean isTimed, Sought sought) throws IOException {
         for (int number = end - 1; number >= first; number--) {
             SealedFile file = files.get(number);
             if (file.header().times().has(sought.time) == isTimed) {

@@ -54,11 +54,7 @@ final class FilterChain {
      * @param paths maps the number of a spilled filter to its path
      * @param keys maps a file number to the key hashes that this chain covers
      */
-    FilterChain(
-            Disk disk,
-            IntFunction<String> paths,
-            IntFunction<HashCursor> keys,
-            FilterMemory memory) {
+    FilterChain(Disk disk, IntFunction<String> paths, IntFunction<HashCursor> keys, FilterMemory memory) {
         this.disk = disk;
         this.paths = paths;
         this.keys = keys;
@@ -94,8 +90,7 @@ final class FilterChain {
         }
         BlockedFilter filter = next.orElseGet(() -> new BlockedFilter(capacityFor(rows, count)));
         next = Optional.of(filter);
-        if ((isFull || filter.madeShare() < newest().filter().filledShare())
-                && filter.makePiece(memory::take)) {
+        if ((isFull || filter.madeShare() < newest().filter().filledShare()) && filter.makePiece(memory::take)) {
             return true;
         }
         if (isFull) {
@@ -116,10 +111,9 @@ final class FilterChain {
     }
 
     private long capacityFor(int rows, int count) {
-        long wanted =
-                runs.isEmpty()
-                        ? Math.max(count * FIRST_FILES, rows / FIRST_FILES)
-                        : Math.max(count * FIRST_FILES, newest().filter().capacity() * 2);
+        long wanted = runs.isEmpty()
+                ? Math.max(count * FIRST_FILES, rows / FIRST_FILES)
+                : Math.max(count * FIRST_FILES, newest().filter().capacity() * 2);
         return Math.max(count, Math.min(wanted, memory.keysMax()));
     }
 
@@ -172,18 +166,20 @@ final class FilterChain {
     private void beginMerging() {
         for (int from = 0; from + MERGED <= onDisk && merger.isEmpty(); from++) {
             List<FilterRun> parts = runs.subList(from, from + MERGED);
-            long capacity = parts.stream().mapToLong(run -> run.filter().capacity()).sum();
-            if (capacity <= KEYS_MAX && parts.get(0).level() == parts.get(MERGED - 1).level()) {
+            long capacity =
+                    parts.stream().mapToLong(run -> run.filter().capacity()).sum();
+            if (capacity <= KEYS_MAX
+                    && parts.get(0).level() == parts.get(MERGED - 1).level()) {
                 beginMerging(from);
             }
         }
     }
 
     private void beginMerging(int from) {
-        List<HashCursor> all =
-                IntStream.range(runs.get(from).first(), runs.get(from + MERGED).first())
-                        .mapToObj(keys)
-                        .toList();
+        List<HashCursor> all = IntStream.range(
+                        runs.get(from).first(), runs.get(from + MERGED).first())
+                .mapToObj(keys)
+                .toList();
         long count = all.stream().mapToLong(HashCursor::count).sum();
         if (count > KEYS_MAX) {
             return;

@@ -94,8 +94,7 @@ public final class Filters {
 
     /** Converts the JVM's error for an unreadable mapped page into an I/O exception. */
     private static UncheckedIOException unreadable(InternalError pageFault) {
-        return new UncheckedIOException(
-                new IOException("cannot read a filter of old ids", pageFault));
+        return new UncheckedIOException(new IOException("cannot read a filter of old ids", pageFault));
     }
 
     /** The memory held, in bytes. */

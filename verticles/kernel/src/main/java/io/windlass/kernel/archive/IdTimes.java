@@ -50,7 +50,9 @@ record IdTimes(long first, long last) {
     }
 
     private static IdTimes around(long[] times, long dense) {
-        long[] near = Arrays.stream(times).filter(time -> Math.abs(time - dense) < DAY).toArray();
+        long[] near = Arrays.stream(times)
+                .filter(time -> Math.abs(time - dense) < DAY)
+                .toArray();
         int trimmed = near.length / TRIMMED;
         long first = near[trimmed];
         long last = near[near.length - 1 - trimmed];

@@ -92,8 +92,7 @@ final class SealedFile {
             if (block > low && Long.compareUnsigned(hash(hashes, 0, 0), hash) >= 0) {
                 high = block - 1;
                 block = low > 0 ? (low + high) >>> 1 : Math.max(low, block - step);
-            } else if (block < high
-                    && Long.compareUnsigned(hash(hashes, 0, count(block) - 1), hash) < 0) {
+            } else if (block < high && Long.compareUnsigned(hash(hashes, 0, count(block) - 1), hash) < 0) {
                 low = block + 1;
                 block = high < last ? (low + high) >>> 1 : Math.min(high, block + step);
             } else {
@@ -104,8 +103,7 @@ final class SealedFile {
     }
 
     /** Scans the entries equal to {@code hash}, none of which precedes block {@code from}. */
-    private Optional<long[]> find(int from, byte[] first, long hash, long[] key)
-            throws IOException {
+    private Optional<long[]> find(int from, byte[] first, long hash, long[] key) throws IOException {
         byte[] hashes = first;
         int block = from;
         while (true) {
@@ -114,8 +112,7 @@ final class SealedFile {
                 if (order > 0) {
                     return Optional.empty();
                 }
-                Optional<long[]> found =
-                        order == 0 ? row(block * Block.HASHES + i, key) : Optional.empty();
+                Optional<long[]> found = order == 0 ? row(block * Block.HASHES + i, key) : Optional.empty();
                 if (found.isPresent()) {
                     return found;
                 }
@@ -148,9 +145,7 @@ final class SealedFile {
             row[word] = LittleEndian.u64(rows, at + word * Long.BYTES);
         }
         int keyWords = holding.shape().keyWords();
-        return Arrays.equals(row, 0, keyWords, key, 0, keyWords)
-                ? Optional.of(row)
-                : Optional.empty();
+        return Arrays.equals(row, 0, keyWords, key, 0, keyWords) ? Optional.of(row) : Optional.empty();
     }
 
     private void checkHashes(Known known) throws IOException {
@@ -191,8 +186,7 @@ final class SealedFile {
         files.reader(holding).read(Block.offset(first), blocks);
         for (int i = 0; i < count; i++) {
             int at = i * Block.BYTES;
-            if (blocks.position() < at + Block.BYTES
-                    || !Block.isSealed(blocks.array(), at, first + i)) {
+            if (blocks.position() < at + Block.BYTES || !Block.isSealed(blocks.array(), at, first + i)) {
                 throw damaged(first + i, "a block of old rows is damaged");
             }
         }

@@ -17,8 +17,7 @@ import io.windlass.base.wire.Source;
  * @param lastSequence of the event that put the newest row
  * @param digest the part of the table's digest that these rows make up
  */
-public record SealedFileInfo(
-        Shape shape, int count, long firstSequence, long lastSequence, long digest) {
+public record SealedFileInfo(Shape shape, int count, long firstSequence, long lastSequence, long digest) {
     private static final int DIGITS = 20;
 
     /** Writes this metadata to {@code sink}. */
@@ -35,12 +34,7 @@ public record SealedFileInfo(
 
     /** Its file's name. */
     public String name() {
-        return shape.table()
-                + "-"
-                + digits(firstSequence)
-                + "-"
-                + digits(lastSequence)
-                + ArchiveFiles.SUFFIX;
+        return shape.table() + "-" + digits(firstSequence) + "-" + digits(lastSequence) + ArchiveFiles.SUFFIX;
     }
 
     /** The layout of the same file with only {@code left} of its rows. */

@@ -81,7 +81,6 @@ record SealedHeader(SealedFileInfo holding, IdTimes times, int others) {
         return Optional.of(
                 format == PLAIN
                         ? plain(holding)
-                        : new SealedHeader(
-                                holding, new IdTimes(source.u64(), source.u64()), source.u32()));
+                        : new SealedHeader(holding, new IdTimes(source.u64(), source.u64()), source.u32()));
     }
 }

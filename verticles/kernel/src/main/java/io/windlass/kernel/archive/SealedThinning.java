@@ -85,10 +85,9 @@ public final class SealedThinning {
         SealedFileInfo layout = file.header().holding();
         int words = layout.shape().words();
         int perBlock = Block.rows(words);
-        LongBuffer content =
-                ByteBuffer.wrap(file.read(layout.firstRows() + block, 1))
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .asLongBuffer();
+        LongBuffer content = ByteBuffer.wrap(file.read(layout.firstRows() + block, 1))
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asLongBuffer();
         List<long[]> rows = new ArrayList<>();
         for (int left = Math.min(perBlock, layout.count() - block * perBlock); left > 0; left--) {
             long[] row = new long[words];
@@ -114,9 +113,7 @@ public final class SealedThinning {
         long[] left = keptHashes.build().toArray();
         SealedFileInfo layout = holding.withCount(left.length);
         int words = holding.shape().words();
-        try (DiskDraft draft =
-                disk.draft(
-                        open.path(holding), Math.min(layout.bytes(), STEP_BLOCKS * Block.BYTES))) {
+        try (DiskDraft draft = disk.draft(open.path(holding), Math.min(layout.bytes(), STEP_BLOCKS * Block.BYTES))) {
             draft.append(ByteBuffer.wrap(SealedHeader.thinnedBlock(holding, left.length)));
             write(draft, left, Block.HASHES, 1);
             write(draft, keptRows.build().toArray(), Block.rows(words) * words, layout.firstRows());
@@ -131,8 +128,7 @@ public final class SealedThinning {
         number++;
     }
 
-    private static void write(DiskDraft draft, long[] words, int perBlock, int firstBlock)
-            throws IOException {
+    private static void write(DiskDraft draft, long[] words, int perBlock, int firstBlock) throws IOException {
         for (int from = 0; from < words.length; from += perBlock) {
             ByteBuffer block = ByteBuffer.allocate(Block.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             block.asLongBuffer().put(words, from, Math.min(perBlock, words.length - from));

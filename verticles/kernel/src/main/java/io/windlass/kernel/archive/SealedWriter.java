@@ -54,12 +54,7 @@ public final class SealedWriter implements Closeable {
     private long touched;
 
     SealedWriter(
-            Disk disk,
-            SealedFileCache open,
-            String path,
-            ArchivedTable table,
-            RowsToSeal rows,
-            SealedOrder order) {
+            Disk disk, SealedFileCache open, String path, ArchivedTable table, RowsToSeal rows, SealedOrder order) {
         this.disk = disk;
         this.open = open;
         this.path = path;
@@ -147,10 +142,9 @@ public final class SealedWriter implements Closeable {
     }
 
     private void write(int at, int number) {
-        LongBuffer content =
-                ByteBuffer.wrap(piece, at, Block.CONTENT)
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .asLongBuffer();
+        LongBuffer content = ByteBuffer.wrap(piece, at, Block.CONTENT)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .asLongBuffer();
         if (number < holding.firstRows()) {
             writeHashes(content, (number - 1) * Block.HASHES);
         } else if (number >= header.firstOthers()) {

@@ -17,9 +17,7 @@ import java.util.List;
 public record ColdFiles(ReadableDisk disk, LogSettings log) {
     /** The compressed segments whose plain file is gone, the oldest first. */
     public List<SealedSegment> segments() throws IOException {
-        long needed =
-                ReplayStart.restartSegment(
-                        disk, log, ReplicaGroup.oldestEntry(disk, log.directory()));
+        long needed = ReplayStart.restartSegment(disk, log, ReplicaGroup.oldestEntry(disk, log.directory()));
         return SealedSegment.list(disk, log, needed - 1).stream()
                 .filter(SealedSegment::isArchived)
                 .toList();

@@ -51,10 +51,7 @@ public final class ConsistentCut {
      * @param features that live in the group
      */
     public ConsistentCut(
-            ReadableDisk disk,
-            List<LogSettings> logs,
-            List<Feature<?>> features,
-            BackupProgress progress) {
+            ReadableDisk disk, List<LogSettings> logs, List<Feature<?>> features, BackupProgress progress) {
         this(disk, logs, features, progress, COUNTERS_MAX);
     }
 
@@ -99,8 +96,7 @@ public final class ConsistentCut {
                 .anyMatch(need -> need.getValue() > reached.getOrDefault(need.getKey(), 0L));
     }
 
-    private void rollBack(LogSettings log, Deque<Stretch> history, Map<Ties.Counter, Long> reached)
-            throws IOException {
+    private void rollBack(LogSettings log, Deque<Stretch> history, Map<Ties.Counter, Long> reached) throws IOException {
         Stretch undone = history.removeLast();
         Invariant.hold(undone.last().sequence() > 0, "a partition without events needs another");
         if (history.isEmpty()) {
@@ -118,8 +114,7 @@ public final class ConsistentCut {
         try (CommittedFrames frames = replay.frames()) {
             Optional<CommittedFrames.Block> block = frames.next();
             while (block.isPresent()
-                    && replay.apply(
-                            block.get(), untilNanos, (newest, digest) -> note(history, replay))) {
+                    && replay.apply(block.get(), untilNanos, (newest, digest) -> note(history, replay))) {
                 progress.at(log.partition(), block.get().index(), replay.end());
                 block = frames.next();
             }

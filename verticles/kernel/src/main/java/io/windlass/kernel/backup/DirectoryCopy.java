@@ -19,11 +19,7 @@ import java.util.Optional;
  * @param earlier the backup whose segments this one may share
  */
 public record DirectoryCopy(
-        ReadableDisk disk,
-        CopyTarget target,
-        BackupProgress progress,
-        CatchUp catchUp,
-        Optional<EarlierCopy> earlier) {
+        ReadableDisk disk, CopyTarget target, BackupProgress progress, CatchUp catchUp, Optional<EarlierCopy> earlier) {
     private static final int BLOCK_BYTES = 1 << 22;
 
     /** A copy of every byte, as the replicas have it. */

@@ -65,12 +65,11 @@ final class PartitionCopy implements Closeable {
             }
         }
         replica = ReplicaCopy.of(disk, settings.directory());
-        committed =
+        committed = Math.max(
+                hint(),
                 Math.max(
-                        hint(),
-                        Math.max(
-                                snapshot.map(loaded -> loaded.from().index()).orElse(0L),
-                                replica.map(ReplicaCopy::index).orElse(0L)));
+                        snapshot.map(loaded -> loaded.from().index()).orElse(0L),
+                        replica.map(ReplicaCopy::index).orElse(0L)));
     }
 
     /**
@@ -96,8 +95,7 @@ final class PartitionCopy implements Closeable {
                 }
                 copied.add(copy.entry(file.neededBytes()));
             } catch (IOException e) {
-                throw KeptFiles.load(disk, settings).files().stream()
-                                .anyMatch(one -> one.name() == file.name())
+                throw KeptFiles.load(disk, settings).files().stream().anyMatch(one -> one.name() == file.name())
                         ? e
                         : outrun();
             }
@@ -128,9 +126,7 @@ final class PartitionCopy implements Closeable {
                 record = record.endingWith(log.index(), log.term(), log.sequence());
             }
             record.write(target, settings.directory(), log.index());
-            target.append(
-                    CommitHint.path(settings.directory()),
-                    ByteBuffer.wrap(CommitHint.file(log.index())));
+            target.append(CommitHint.path(settings.directory()), ByteBuffer.wrap(CommitHint.file(log.index())));
         }
         return new CopiedPartition(
                 settings.partition(),
@@ -167,9 +163,7 @@ final class PartitionCopy implements Closeable {
 
     private IOException outrun() {
         return new IOException(
-                "partition "
-                        + settings.partition()
-                        + " deleted old events while they were copied: try again");
+                "partition " + settings.partition() + " deleted old events while they were copied: try again");
     }
 
     private long hint() throws IOException {

@@ -75,8 +75,7 @@ record SharedSegments(ReadableDisk disk, LogSettings log, EarlierCopy earlier) {
                 LogReader theirs = new LogReader(earlier.disk(), log)) {
             LogReader.Frame one = own.read(index, History.start(begin), begin.firstSequence());
             LogReader.Frame other = theirs.read(index, History.start(begin), begin.firstSequence());
-            return one.header().equals(other.header())
-                    && Arrays.equals(one.payload(), other.payload());
+            return one.header().equals(other.header()) && Arrays.equals(one.payload(), other.payload());
         } catch (IOException unreadable) {
             // The copy reads these segments then, and names what is wrong with them.
             return false;

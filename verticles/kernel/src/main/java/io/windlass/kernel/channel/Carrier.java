@@ -17,9 +17,5 @@ public interface Carrier {
      * @param onReplies called once, on the calling loop, with a reply for each message, or with
      *     none if the partition is out of reach
      */
-    <S> void carry(
-            int partition,
-            Feature<S> feature,
-            List<Command<S>> messages,
-            Consumer<List<Reply>> onReplies);
+    <S> void carry(int partition, Feature<S> feature, List<Command<S>> messages, Consumer<List<Reply>> onReplies);
 }

@@ -37,9 +37,7 @@ public interface ChannelCommand<S extends ChannelState> extends Command<S> {
         if (arrival().number() <= last) {
             return Outcome.answered(Answer.done(out -> {}));
         }
-        return arrival().number() == last + 1
-                ? decideNext(state, moment)
-                : early("the message before this one");
+        return arrival().number() == last + 1 ? decideNext(state, moment) : early("the message before this one");
     }
 
     /**
@@ -49,7 +47,6 @@ public interface ChannelCommand<S extends ChannelState> extends Command<S> {
      * @param missing what has not arrived here
      */
     static <S> Outcome<S> early(String missing) {
-        return Outcome.answered(
-                new Unavailable(Unavailable.Reason.OVERLOADED, missing + " has not arrived"));
+        return Outcome.answered(new Unavailable(Unavailable.Reason.OVERLOADED, missing + " has not arrived"));
     }
 }

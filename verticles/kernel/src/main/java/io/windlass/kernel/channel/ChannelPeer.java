@@ -37,8 +37,7 @@ record ChannelPeer(int address, long sent, long confirmed, long received) {
 
         @Override
         public ChannelPeer read(long[] words, int at) {
-            return new ChannelPeer(
-                    (int) words[at], words[at + SENT], words[at + CONFIRMED], words[at + RECEIVED]);
+            return new ChannelPeer((int) words[at], words[at + SENT], words[at + CONFIRMED], words[at + RECEIVED]);
         }
     }
 }

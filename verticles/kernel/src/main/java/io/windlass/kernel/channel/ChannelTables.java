@@ -46,11 +46,7 @@ public final class ChannelTables {
     /** The command type to include in the feature's commands. */
     public <S extends ChannelState> MessageType<Command<S>> command() {
         return new MessageType<>(
-                Confirm.type(system),
-                1,
-                format,
-                "Confirm " + name,
-                source -> Confirm.read(system, source));
+                Confirm.type(system), 1, format, "Confirm " + name, source -> Confirm.read(system, source));
     }
 
     /** The event type to include in the feature's events. */

@@ -38,8 +38,7 @@ public final class Channels {
     public boolean isFull(int to) {
         Key key = Key.of(to);
         return letters.count() >= OPEN_MAX
-                && peers.word(key, ChannelPeer.SENT, 0) - peers.word(key, ChannelPeer.CONFIRMED, 0)
-                        >= OPEN_MAX;
+                && peers.word(key, ChannelPeer.SENT, 0) - peers.word(key, ChannelPeer.CONFIRMED, 0) >= OPEN_MAX;
     }
 
     /**
@@ -106,26 +105,24 @@ public final class Channels {
      */
     public void tie(int partition, Ties ties) {
         int own = ChannelAddress.of(partition, system);
-        peers.forEach(
-                peer -> {
-                    int other = peer.address();
-                    ties.has().put(new Ties.Counter("sent", own, other), peer.sent());
-                    ties.needs().put(new Ties.Counter("sent", other, own), peer.received());
-                    ties.has().put(new Ties.Counter("received", own, other), peer.received());
-                    ties.needs().put(new Ties.Counter("received", other, own), peer.confirmed());
-                });
+        peers.forEach(peer -> {
+            int other = peer.address();
+            ties.has().put(new Ties.Counter("sent", own, other), peer.sent());
+            ties.needs().put(new Ties.Counter("sent", other, own), peer.received());
+            ties.has().put(new Ties.Counter("received", own, other), peer.received());
+            ties.needs().put(new Ties.Counter("received", other, own), peer.confirmed());
+        });
     }
 
     /** The receivers with unacknowledged messages. Committed rows only. */
     List<ChannelPeer> waiting() {
         List<ChannelPeer> waiting = new ArrayList<>();
         if (letters.count() > 0) {
-            peers.forEach(
-                    peer -> {
-                        if (peer.sent() > peer.confirmed()) {
-                            waiting.add(peer);
-                        }
-                    });
+            peers.forEach(peer -> {
+                if (peer.sent() > peer.confirmed()) {
+                    waiting.add(peer);
+                }
+            });
         }
         return waiting;
     }

@@ -51,19 +51,14 @@ public final class Courier<S extends ChannelState> {
      * @param feature whose messages it sends
      * @param features the features that can receive now; messages for others wait
      */
-    public Courier(
-            ChannelFeature<S> feature,
-            Supplier<List<Feature<?>>> features,
-            Carrier carrier,
-            Clock clock) {
+    public Courier(ChannelFeature<S> feature, Supplier<List<Feature<?>>> features, Carrier carrier, Clock clock) {
         this.feature = feature;
         this.features = features;
         this.carrier = carrier;
         this.clock = clock;
-        this.runs =
-                feature instanceof RunFeature<S> withRuns
-                        ? Optional.of(new RunCourier<>(withRuns, carrier, clock))
-                        : Optional.empty();
+        this.runs = feature instanceof RunFeature<S> withRuns
+                ? Optional.of(new RunCourier<>(withRuns, carrier, clock))
+                : Optional.empty();
     }
 
     /** Sends pending messages. Called on the leader after each commit, and periodically. */
@@ -91,30 +86,24 @@ public final class Courier<S extends ChannelState> {
         }
     }
 
-    private <T> void send(
-            Partition partition, Feature<T> receiver, ChannelPeer peer, Way way, long now) {
+    private <T> void send(Partition partition, Feature<T> receiver, ChannelPeer peer, Way way, long now) {
         way.isBusy = true;
         way.restsUntil = now + PATIENCE_NANOS;
         way.batch++;
         long before = way.taken;
-        List<Command<T>> messages =
-                batch(partition.committed(feature).channels(), receiver, peer, before);
+        List<Command<T>> messages = batch(partition.committed(feature).channels(), receiver, peer, before);
         long last = before + messages.size();
         long batch = way.batch;
-        carrier.carry(
-                ChannelAddress.partition(peer.address()),
-                receiver,
-                messages,
-                replies -> {
-                    int count = taken(replies);
-                    way.taken = Math.max(way.taken, before + count);
-                    if (batch == way.batch) {
-                        way.isBusy = before + count < last;
-                        way.restsUntil = clock.monotonicNanos() + PAUSE_NANOS;
-                    }
-                    look(partition);
-                    partition.tick();
-                });
+        carrier.carry(ChannelAddress.partition(peer.address()), receiver, messages, replies -> {
+            int count = taken(replies);
+            way.taken = Math.max(way.taken, before + count);
+            if (batch == way.batch) {
+                way.isBusy = before + count < last;
+                way.restsUntil = clock.monotonicNanos() + PAUSE_NANOS;
+            }
+            look(partition);
+            partition.tick();
+        });
     }
 
     /** The number of leading messages that have an outcome. */
@@ -127,8 +116,7 @@ public final class Courier<S extends ChannelState> {
     }
 
     /** The messages after number {@code before}, up to the size of one delivery. */
-    private static <T> List<Command<T>> batch(
-            Channels channels, Feature<T> receiver, ChannelPeer peer, long before) {
+    private static <T> List<Command<T>> batch(Channels channels, Feature<T> receiver, ChannelPeer peer, long before) {
         long last = Math.min(peer.sent(), before + BATCH_MAX);
         List<MessageType<Command<T>>> types = receiver.commands();
         List<Command<T>> messages = new ArrayList<>((int) (last - before));

@@ -78,28 +78,20 @@ final class RunCourier<S extends ChannelState> {
         }
 
         private void send(Partition partition, Run run, long own) {
-            carrier.carry(
-                    receiver,
-                    feature,
-                    List.of(feature.taking(run)),
-                    replies -> {
-                        long received =
-                                replies.isEmpty()
-                                        ? -1
-                                        : AnswerNumbers.of(
-                                                replies.get(0).answer(), RunCommand.RECEIVED);
-                        queue.confirm(received);
-                        ended(partition, own, received >= run.last());
-                    });
+            carrier.carry(receiver, feature, List.of(feature.taking(run)), replies -> {
+                long received =
+                        replies.isEmpty() ? -1 : AnswerNumbers.of(replies.get(0).answer(), RunCommand.RECEIVED);
+                queue.confirm(received);
+                ended(partition, own, received >= run.last());
+            });
         }
 
         private void read(Partition partition, long sent, long own) {
-            Consumer<Run> onRead =
-                    run -> {
-                        if (own == attempt) {
-                            queue.found(run);
-                        }
-                    };
+            Consumer<Run> onRead = run -> {
+                if (own == attempt) {
+                    queue.found(run);
+                }
+            };
             partition.ask(
                     feature,
                     new StepsInLog<>(queue.missing(sent), queue.taken(), onRead),

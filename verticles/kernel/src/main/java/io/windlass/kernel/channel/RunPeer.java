@@ -36,8 +36,7 @@ record RunPeer(int partition, long sent, long received, long open) {
 
         @Override
         public RunPeer read(long[] words, int at) {
-            return new RunPeer(
-                    (int) words[at], words[at + SENT], words[at + RECEIVED], words[at + OPEN]);
+            return new RunPeer((int) words[at], words[at + SENT], words[at + RECEIVED], words[at + OPEN]);
         }
     }
 }

@@ -54,23 +54,19 @@ public final class RunPeers {
             peers.add(new RunPeer(partition, sent, received, opened));
             return;
         }
-        peers.change(
-                partition,
-                (words, at) -> {
-                    words[at + RunPeer.SENT] = Math.max(words[at + RunPeer.SENT], sent);
-                    words[at + RunPeer.RECEIVED] = Math.max(words[at + RunPeer.RECEIVED], received);
-                    words[at + RunPeer.OPEN] += opened;
-                });
+        peers.change(partition, (words, at) -> {
+            words[at + RunPeer.SENT] = Math.max(words[at + RunPeer.SENT], sent);
+            words[at + RunPeer.RECEIVED] = Math.max(words[at + RunPeer.RECEIVED], received);
+            words[at + RunPeer.OPEN] += opened;
+        });
     }
 
     /** Adds the ties of the runs of {@code own}: a step that was taken must have been sent. */
     public void tie(int own, Ties ties) {
-        peers.forEach(
-                peer -> {
-                    ties.has().put(new Ties.Counter("step", own, peer.partition()), peer.sent());
-                    ties.needs()
-                            .put(new Ties.Counter("step", peer.partition(), own), peer.received());
-                });
+        peers.forEach(peer -> {
+            ties.has().put(new Ties.Counter("step", own, peer.partition()), peer.sent());
+            ties.needs().put(new Ties.Counter("step", peer.partition(), own), peer.received());
+        });
     }
 
     /** Reads every peer. Committed rows only. */

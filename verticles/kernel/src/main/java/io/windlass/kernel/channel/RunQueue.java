@@ -62,9 +62,7 @@ final class RunQueue {
         for (Run run : runs) {
             size += run.bytes().length;
             boolean goesOn =
-                    some.isEmpty()
-                            ? run.previous(0) <= last
-                            : run.previous(0) == last && size <= MESSAGE_BYTES;
+                    some.isEmpty() ? run.previous(0) <= last : run.previous(0) == last && size <= MESSAGE_BYTES;
             if (!goesOn) {
                 break;
             }

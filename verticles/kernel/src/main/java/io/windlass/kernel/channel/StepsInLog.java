@@ -25,14 +25,13 @@ record StepsInLog<S>(long last, long taken, Consumer<Run> onRead) implements Que
 
     @Override
     public Finding<S> ask(S committed, Moment now) {
-        return new Finding.Traced<>(
-                log -> {
-                    Run run = read(log);
-                    return state -> {
-                        onRead.accept(run);
-                        return new Finding.Found<>(Answer.done(out -> {}));
-                    };
-                });
+        return new Finding.Traced<>(log -> {
+            Run run = read(log);
+            return state -> {
+                onRead.accept(run);
+                return new Finding.Found<>(Answer.done(out -> {}));
+            };
+        });
     }
 
     Run read(LoggedEvents<S> log) {
@@ -43,10 +42,9 @@ record StepsInLog<S>(long last, long taken, Consumer<Run> onRead) implements Que
             LoggedEvents.Logged<S> logged = log.at(sequence).orElseThrow();
             RunEvent<S> event = (RunEvent<S>) logged.stored();
             Moment moment = logged.moment();
-            Run step =
-                    new Run.Writer(moment.partition(), event.previous())
-                            .add(sequence, moment.timeNanos(), event)
-                            .finish();
+            Run step = new Run.Writer(moment.partition(), event.previous())
+                    .add(sequence, moment.timeNanos(), event)
+                    .finish();
             steps.add(step);
             bytes += step.bytes().length;
             sequence = event.previous();

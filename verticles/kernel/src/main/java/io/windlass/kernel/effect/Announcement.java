@@ -9,5 +9,4 @@ import io.windlass.kernel.answer.Document;
  * @param event such as {@code payment.succeeded}
  * @param data the payload, up to 16 KiB of JSON
  */
-public record Announcement(int tenant, String id, String event, Document data)
-        implements OutboundCall {}
+public record Announcement(int tenant, String id, String event, Document data) implements OutboundCall {}

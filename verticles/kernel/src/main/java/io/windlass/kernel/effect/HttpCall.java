@@ -13,19 +13,13 @@ import java.util.Map;
  * @param tenant the tenant that chose the URL, which limits the addresses that it may reach
  */
 public record HttpCall(
-        String method,
-        String url,
-        Map<String, String> headers,
-        String body,
-        int tenant,
-        HttpOptions options)
+        String method, String url, Map<String, String> headers, String body, int tenant, HttpOptions options)
         implements OutboundCall {
     /** The tenant of a URL from the node's settings. */
     public static final int OF_SETTINGS = 0;
 
     /** A request that follows no redirect. */
-    public HttpCall(
-            String method, String url, Map<String, String> headers, String body, int tenant) {
+    public HttpCall(String method, String url, Map<String, String> headers, String body, int tenant) {
         this(method, url, headers, body, tenant, HttpOptions.PLAIN);
     }
 

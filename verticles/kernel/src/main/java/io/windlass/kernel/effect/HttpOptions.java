@@ -10,18 +10,14 @@ import java.util.stream.Stream;
  *
  * @param headers sent only to the host of the first URL, like the login
  */
-public record HttpOptions(
-        Optional<Login> login, List<Header> headers, Tls tls, boolean followsRedirects) {
+public record HttpOptions(Optional<Login> login, List<Header> headers, Tls tls, boolean followsRedirects) {
     /** No login, the node's authorities, no redirects. */
-    public static final HttpOptions PLAIN =
-            new HttpOptions(Optional.empty(), List.of(), Tls.USUAL, false);
+    public static final HttpOptions PLAIN = new HttpOptions(Optional.empty(), List.of(), Tls.USUAL, false);
 
     /** The files of the node that these options name. */
     public List<String> files() {
         return Stream.of(
-                        headers.stream().map(Header::value),
-                        login.stream().flatMap(HttpOptions::secrets),
-                        secrets(tls))
+                        headers.stream().map(Header::value), login.stream().flatMap(HttpOptions::secrets), secrets(tls))
                 .flatMap(some -> some)
                 .map(Secret::file)
                 .filter(name -> !name.isEmpty())
@@ -84,8 +80,7 @@ public record HttpOptions(
      * @param parameters of the token request, {@code scope} among them
      * @param tls of the token request
      */
-    public record ClientGrant(
-            String url, Secret id, Secret secret, Map<String, String> parameters, Tls tls)
+    public record ClientGrant(String url, Secret id, Secret secret, Map<String, String> parameters, Tls tls)
             implements Login {}
 
     /**
@@ -104,12 +99,6 @@ public record HttpOptions(
             boolean isUnverified,
             List<String> protocols) {
         public static final Tls USUAL =
-                new Tls(
-                        Secret.NONE,
-                        Secret.NONE,
-                        Secret.NONE,
-                        "",
-                        false,
-                        List.of("TLSv1.2", "TLSv1.3"));
+                new Tls(Secret.NONE, Secret.NONE, Secret.NONE, "", false, List.of("TLSv1.2", "TLSv1.3"));
     }
 }

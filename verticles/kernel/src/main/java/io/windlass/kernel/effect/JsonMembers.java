@@ -38,8 +38,6 @@ public record JsonMembers(Map<String, Object> values) {
     /** The object member {@code name}, or {@link #NONE}. */
     @SuppressWarnings("unchecked")
     public JsonMembers object(String name) {
-        return values.get(name) instanceof Map<?, ?> map
-                ? new JsonMembers((Map<String, Object>) map)
-                : NONE;
+        return values.get(name) instanceof Map<?, ?> map ? new JsonMembers((Map<String, Object>) map) : NONE;
     }
 }

@@ -54,9 +54,7 @@ public final class JsonText implements DocumentWriter {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);
             if (c < FIRST_PRINTABLE) {
-                quoted.append(value, plain, i)
-                        .append("\\u00")
-                        .append(Character.forDigit(c >> 4, 16));
+                quoted.append(value, plain, i).append("\\u00").append(Character.forDigit(c >> 4, 16));
                 quoted.append(Character.forDigit(c & 0xF, 16));
                 plain = i + 1;
             } else if (c == '"' || c == '\\') {
@@ -84,7 +82,9 @@ public final class JsonText implements DocumentWriter {
 
     @Override
     public void decimals(String name, List<Long> units, int places) {
-        member(name, list(units.stream().map(one -> Decimals.shortest(one, places)).toList()));
+        member(
+                name,
+                list(units.stream().map(one -> Decimals.shortest(one, places)).toList()));
     }
 
     @Override

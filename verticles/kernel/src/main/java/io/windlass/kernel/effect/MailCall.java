@@ -12,8 +12,7 @@ import java.util.List;
  * @param from an address without a name, as those in {@code to}
  * @param content headers and body in ASCII
  */
-public record MailCall(int tenant, Relay relay, String from, List<String> to, String content)
-        implements OutboundCall {
+public record MailCall(int tenant, Relay relay, String from, List<String> to, String content) implements OutboundCall {
 
     /** The port on which TLS begins with the connection (RFC 8314). */
     public static final int IMPLICIT_TLS_PORT = 465;
@@ -32,8 +31,7 @@ public record MailCall(int tenant, Relay relay, String from, List<String> to, St
      *
      * @param hello the client's name in its greeting
      */
-    public record Relay(
-            String host, int port, Security security, Tls tls, String hello, Login login) {}
+    public record Relay(String host, int port, Security security, Tls tls, String hello, Login login) {}
 
     /**
      * The login at a relay.

@@ -35,9 +35,7 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
     /** The state after a failed attempt. */
     public Retry again(long nowNanos, Plan plan) {
         long pause = plan.pauseNanos(attempts);
-        boolean isOver =
-                attempts + 1 >= plan.attemptsMax()
-                        || nowNanos + pause - firstNanos > plan.totalNanos();
+        boolean isOver = attempts + 1 >= plan.attemptsMax() || nowNanos + pause - firstNanos > plan.totalNanos();
         return new Retry(attempts + 1, firstNanos, isOver ? NEVER : nowNanos + pause);
     }
 

@@ -19,8 +19,7 @@ public sealed interface Access permits Endpoint.Scope, Access.Raised {
      * @param raised the scope required instead if a condition holds
      * @param conditions the conditions, each on one field
      */
-    record Raised(Endpoint.Scope usual, Endpoint.Scope raised, List<Condition<?>> conditions)
-            implements Access {
+    record Raised(Endpoint.Scope usual, Endpoint.Scope raised, List<Condition<?>> conditions) implements Access {
         @Override
         public Endpoint.Scope of(Request request) {
             for (int i = 0; i < conditions.size(); i++) {

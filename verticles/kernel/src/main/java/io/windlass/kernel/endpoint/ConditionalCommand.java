@@ -16,15 +16,13 @@ import java.util.OptionalInt;
  * of the edit alone.
  */
 record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Command<S> {
-    static <S> ConditionalCommand<S> read(
-            int type, List<MessageType<Command<S>>> commands, Source source) {
+    static <S> ConditionalCommand<S> read(int type, List<MessageType<Command<S>>> commands, Source source) {
         String tags = source.text();
         int number = source.u16();
-        MessageType<Command<S>> newest =
-                commands.stream()
-                        .filter(one -> one.number() == number)
-                        .max(Comparator.comparingInt(MessageType::version))
-                        .orElseThrow();
+        MessageType<Command<S>> newest = commands.stream()
+                .filter(one -> one.number() == number)
+                .max(Comparator.comparingInt(MessageType::version))
+                .orElseThrow();
         return new ConditionalCommand<>(type, tags, (Edit<S>) newest.read(source));
     }
 
@@ -38,8 +36,7 @@ record ConditionalCommand<S>(int type, String tags, Edit<S> edit) implements Com
     public Outcome<S> decide(S state, Moment moment) {
         Outcome<S> outcome = edit.decide(state, moment);
         boolean isRefused =
-                outcome instanceof Outcome.Answered<S> answered
-                        && !(answered.answer() instanceof Answer.Accepted);
+                outcome instanceof Outcome.Answered<S> answered && !(answered.answer() instanceof Answer.Accepted);
         return isRefused || Preconditions.hold(tags, edit.edited(state).map(Preconditions::tag))
                 ? outcome
                 : Outcome.refused(Preconditions.Refusal.PRECONDITION_FAILED);

@@ -26,19 +26,18 @@ public record Grant(String system, Scope action, String prefix) {
     public static final String WALLET = "wallet";
 
     /** The systems that grants can name. */
-    public static final List<String> SYSTEMS =
-            List.of(
-                    WALLET,
-                    "payments",
-                    "hotel",
-                    "leaderboards",
-                    "friends",
-                    "places",
-                    "queue",
-                    "metrics",
-                    "alerts",
-                    "webhooks",
-                    KEYS);
+    public static final List<String> SYSTEMS = List.of(
+            WALLET,
+            "payments",
+            "hotel",
+            "leaderboards",
+            "friends",
+            "places",
+            "queue",
+            "metrics",
+            "alerts",
+            "webhooks",
+            KEYS);
 
     /** The systems whose grants take a prefix. */
     public static final List<String> PREFIXED = List.of("wallet", "hotel", "leaderboards", "queue");
@@ -81,7 +80,9 @@ public record Grant(String system, Scope action, String prefix) {
 
     /** The scope with this word. */
     public static Optional<Scope> scope(String word) {
-        return Stream.of(Scope.values()).filter(scope -> scope.word().equals(word)).findFirst();
+        return Stream.of(Scope.values())
+                .filter(scope -> scope.word().equals(word))
+                .findFirst();
     }
 
     private static Read<Grant> bad(String field, String detail) {
@@ -95,9 +96,7 @@ public record Grant(String system, Scope action, String prefix) {
      */
     public boolean allows(String target, Scope needed) {
         if (target.equals(KEYS)) {
-            return action == Scope.OPERATE
-                    ? isFor(target)
-                    : system.equals(KEYS) && action == needed;
+            return action == Scope.OPERATE ? isFor(target) : system.equals(KEYS) && action == needed;
         }
         return isFor(target) && includes(needed);
     }

@@ -8,8 +8,7 @@ import java.util.List;
  * @param secret empty until the first token is issued
  * @param secretSinceMillis the time at which the secret was stored, since 1970
  */
-public record KeyRing(long number, List<Key> keys, String secret, long secretSinceMillis)
-        implements SharedTable {
+public record KeyRing(long number, List<Key> keys, String secret, long secretSinceMillis) implements SharedTable {
     /** The ring of a cluster that has stored nothing. */
     public static final KeyRing EMPTY = new KeyRing(0, List.of(), "", 0);
 

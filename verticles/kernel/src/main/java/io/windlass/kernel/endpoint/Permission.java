@@ -32,9 +32,7 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
             return Optional.of("the token of an end user is not valid for this route");
         }
         for (Scope scope : access.scopes()) {
-            if (number == 0
-                    ? caller.may(rules.system(), scope, "")
-                    : caller.maySome(rules.system(), scope)) {
+            if (number == 0 ? caller.may(rules.system(), scope, "") : caller.maySome(rules.system(), scope)) {
                 return Optional.empty();
             }
         }
@@ -65,14 +63,8 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
     public boolean allowsAll(Principal caller) {
         return caller.user().isEmpty()
                 && access.scopes().stream()
-                        .allMatch(
-                                scope ->
-                                        caller.may(rules.system(), scope, "")
-                                                && rules.others().values().stream()
-                                                        .allMatch(
-                                                                other ->
-                                                                        caller.may(
-                                                                                other, scope, "")));
+                        .allMatch(scope -> caller.may(rules.system(), scope, "")
+                                && rules.others().values().stream().allMatch(other -> caller.may(other, scope, "")));
     }
 
     /** Whether the sender of {@code request} may read everything that it names. */
@@ -149,8 +141,9 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
         String holder = caller.kind() == Principal.Kind.TOKEN ? "the token" : "the key";
         String grant = new Grant(system, action, "").text();
         if (caller.maySome(system, action)) {
-            Optional<String> name =
-                    names.stream().filter(one -> !caller.may(system, action, one)).findFirst();
+            Optional<String> name = names.stream()
+                    .filter(one -> !caller.may(system, action, one))
+                    .findFirst();
             return holder
                     + " has "
                     + grant

@@ -32,12 +32,10 @@ public interface Plan<S> {
      * @param questions by partition; they run on different threads
      * @param then takes a refusal if there is one, else a success
      */
-    record Ask<S>(Map<Integer, BoundLookup<S>> questions, Function<Answer, Step<S>> then)
-            implements Step<S> {}
+    record Ask<S>(Map<Integer, BoundLookup<S>> questions, Function<Answer, Step<S>> then) implements Step<S> {}
 
     /** Submits a command to a partition. */
-    record Submit<S>(int partition, Command<S> command, Function<Answer, Step<S>> then)
-            implements Step<S> {}
+    record Submit<S>(int partition, Command<S> command, Function<Answer, Step<S>> then) implements Step<S> {}
 
     /** Asks the newest committed rows of the partitions that {@code asking} names. */
     record Query<S>(Verb.Asking<S> asking, Function<Answer, Step<S>> then) implements Step<S> {}
@@ -89,9 +87,7 @@ public interface Plan<S> {
             return new Reserve<>(reserve.bytes, () -> rest.apply(reserve.then.get()));
         }
         if (step instanceof Call<S> call) {
-            return new Call<>(
-                    resume ->
-                            call.call.accept(next -> resume.accept(() -> rest.apply(next.get()))));
+            return new Call<>(resume -> call.call.accept(next -> resume.accept(() -> rest.apply(next.get()))));
         }
         return then.apply(((Done<S>) step).answer);
     }

@@ -34,10 +34,7 @@ import java.util.stream.Stream;
 public record Preconditions(String feature, int number) {
     /** The field that carries the {@link #condition} of a request. */
     public static final Field<String> IF_MATCH =
-            Field.optionalQuery(
-                    "if_match",
-                    FieldTypes.text("^[ -~]{1,1024}$", 1_024, FieldType.INVALID_FIELD),
-                    "*");
+            Field.optionalQuery("if_match", FieldTypes.text("^[ -~]{1,1024}$", 1_024, FieldType.INVALID_FIELD), "*");
 
     private static final int FORMAT = 3;
     private static final String NOT = "!";
@@ -47,8 +44,7 @@ public record Preconditions(String feature, int number) {
         /** The document is missing, or has another tag. */
         PRECONDITION_FAILED;
 
-        private static final Terms TERMS =
-                new Terms(412, 412, Retry.NEVER, "The document has changed: read it again");
+        private static final Terms TERMS = new Terms(412, 412, Retry.NEVER, "The document has changed: read it again");
 
         @Override
         public Terms terms() {
@@ -82,15 +78,12 @@ public record Preconditions(String feature, int number) {
     public static boolean isTagged(Endpoint<?> endpoint, List<? extends Endpoint<?>> all) {
         if (endpoint.method() == Endpoint.Method.PUT) {
             return all.stream()
-                    .anyMatch(
-                            one ->
-                                    one.method() == Endpoint.Method.GET
-                                            && one.path().equals(endpoint.path())
-                                            && members(one).equals(members(endpoint))
-                                            && isTagged(one, all));
+                    .anyMatch(one -> one.method() == Endpoint.Method.GET
+                            && one.path().equals(endpoint.path())
+                            && members(one).equals(members(endpoint))
+                            && isTagged(one, all));
         }
-        return endpoint.method() == Endpoint.Method.GET
-                && all.stream().anyMatch(one -> guards(one, endpoint.path()));
+        return endpoint.method() == Endpoint.Method.GET && all.stream().anyMatch(one -> guards(one, endpoint.path()));
     }
 
     /** A POST such as {@code /v1/accounts/{account_id}/limit} edits the document above it. */
@@ -112,10 +105,9 @@ public record Preconditions(String feature, int number) {
      * tag of the latter begins with {@code !}, and is compared weakly.
      */
     public static String condition(List<String> ifMatch, List<String> ifNoneMatch) {
-        Stream<String> unwanted =
-                ifNoneMatch.stream()
-                        .flatMap(tags -> Stream.of(tags.split(",", -1)))
-                        .map(tag -> NOT + tag.strip().replaceFirst("^W/", ""));
+        Stream<String> unwanted = ifNoneMatch.stream()
+                .flatMap(tags -> Stream.of(tags.split(",", -1)))
+                .map(tag -> NOT + tag.strip().replaceFirst("^W/", ""));
         return String.join(",", Stream.concat(ifMatch.stream(), unwanted).toList());
     }
 
@@ -127,11 +119,11 @@ public record Preconditions(String feature, int number) {
     /** Whether a {@link #condition} holds for the tag of a document; empty if there is none. */
     public static boolean hold(String tags, Optional<String> tag) {
         List<String> all = Stream.of(tags.split(",", -1)).map(String::strip).toList();
-        boolean isWanted =
-                all.stream().allMatch(one -> one.startsWith(NOT))
-                        || tag.filter(now -> names(tags, now)).isPresent();
+        boolean isWanted = all.stream().allMatch(one -> one.startsWith(NOT))
+                || tag.filter(now -> names(tags, now)).isPresent();
         return isWanted
-                && tag.filter(now -> all.contains(NOT + now) || all.contains(NOT + "*")).isEmpty();
+                && tag.filter(now -> all.contains(NOT + now) || all.contains(NOT + "*"))
+                        .isEmpty();
     }
 
     /** The fields of an endpoint whose plan or command obeys {@link #IF_MATCH} by itself. */
@@ -187,18 +179,11 @@ public record Preconditions(String feature, int number) {
     /** A copy of an endpoint that obeys {@link #IF_MATCH}. It must submit an {@link Edit}. */
     public <S> Endpoint<S> guard(Endpoint<S> endpoint) {
         Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
-        Verb.Reader<Verb.Intent<S>> reader =
-                request ->
-                        submit.reader()
-                                .read(request)
-                                .then(
-                                        intent ->
-                                                Read.good(
-                                                        request.find(IF_MATCH)
-                                                                .map(tags -> guard(intent, tags))
-                                                                .orElse(intent)));
-        return withIfMatch(
-                endpoint, new Verb.Submit<>(submit.result(), submit.successes(), reader));
+        Verb.Reader<Verb.Intent<S>> reader = request -> submit.reader()
+                .read(request)
+                .then(intent -> Read.good(
+                        request.find(IF_MATCH).map(tags -> guard(intent, tags)).orElse(intent)));
+        return withIfMatch(endpoint, new Verb.Submit<>(submit.result(), submit.successes(), reader));
     }
 
     private <S> Verb.Intent<S> guard(Verb.Intent<S> intent, String tags) {

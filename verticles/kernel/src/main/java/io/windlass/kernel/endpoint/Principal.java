@@ -14,19 +14,15 @@ import java.util.stream.Stream;
  * @param expiresAtMillis since 1970; {@link #NEVER} if it does not expire
  */
 public record Principal(
-        Kind kind,
-        int tenant,
-        String keyId,
-        List<Grant> grants,
-        Optional<String> user,
-        long expiresAtMillis) {
+        Kind kind, int tenant, String keyId, List<Grant> grants, Optional<String> user, long expiresAtMillis) {
     /** The tenant that owns the node. */
     public static final int OWNER = 0;
 
     /** The expiry of credentials that have none. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    private static final List<Grant> ALL = Stream.of(Scope.values()).map(Grant::of).toList();
+    private static final List<Grant> ALL =
+            Stream.of(Scope.values()).map(Grant::of).toList();
 
     /** The kinds of credential. */
     public enum Kind {

@@ -8,10 +8,9 @@ import io.windlass.kernel.answer.Unavailable;
  */
 public interface SharedTable {
     /** The answer to a request that an edge has routed by an old version of a table. */
-    Unavailable STALE =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "this node has not seen a recent change yet: send the same request again");
+    Unavailable STALE = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND,
+            "this node has not seen a recent change yet: send the same request again");
 
     /** Provides the newest shared tables that an edge knows. */
     interface Source {

@@ -21,8 +21,7 @@ import java.util.function.Supplier;
  */
 public sealed interface Verb<S> {
     /** Submits a command to the partition of its route. */
-    record Submit<S>(Result result, List<Answer.Success> successes, Reader<Intent<S>> reader)
-            implements Single<S> {
+    record Submit<S>(Result result, List<Answer.Success> successes, Reader<Intent<S>> reader) implements Single<S> {
         /** A command that creates no resource and is decided at once. */
         public Submit(Result result, Reader<Intent<S>> reader) {
             this(result, List.of(Answer.Success.DONE), reader);
@@ -45,8 +44,7 @@ public sealed interface Verb<S> {
     }
 
     /** Runs a plan of several steps. */
-    record Run<S>(Result result, List<Answer.Success> successes, Reader<Plan<S>> reader)
-            implements Single<S> {
+    record Run<S>(Result result, List<Answer.Success> successes, Reader<Plan<S>> reader) implements Single<S> {
         /** A plan that makes nothing new. */
         public Run(Result result, Reader<Plan<S>> reader) {
             this(result, List.of(Answer.Success.DONE), reader);
@@ -58,10 +56,7 @@ public sealed interface Verb<S> {
      *
      * @param past answers in place of {@code survey} if the request names a cut of the past
      */
-    record Scan<S>(
-            Result result,
-            Function<Request, Survey<?>> survey,
-            Function<Request, Optional<Gathering<S>>> past)
+    record Scan<S>(Result result, Function<Request, Survey<?>> survey, Function<Request, Optional<Gathering<S>>> past)
             implements Single<S> {
         /** A scan of the newest rows. */
         public Scan(Result result, Function<Request, Survey<?>> survey) {
@@ -110,8 +105,7 @@ public sealed interface Verb<S> {
      * @param packing an optional fast path for typical items; it must produce the same commands as
      *     {@code submit}
      */
-    record Batch<S>(
-            String member, Endpoint<S> item, Submit<S> submit, Optional<Packing.Opener<S>> packing)
+    record Batch<S>(String member, Endpoint<S> item, Submit<S> submit, Optional<Packing.Opener<S>> packing)
             implements Verb<S> {
         /** A batch whose items are all read one by one. */
         public Batch(String member, Endpoint<S> item, Submit<S> submit) {
@@ -143,8 +137,7 @@ public sealed interface Verb<S> {
             Optional<IntFunction<Plan<S>>> spread)
             implements Routed<S> {
         /** A command that concerns the partitions of its ids only. */
-        public Intent(
-                Route route, Command<S> command, Optional<Function<Places, Command<S>>> across) {
+        public Intent(Route route, Command<S> command, Optional<Function<Places, Command<S>>> across) {
             this(route, command, across, Optional.empty());
         }
 
@@ -171,10 +164,9 @@ public sealed interface Verb<S> {
             if (across.isEmpty() || route.partition(partitions).isPresent()) {
                 return this;
             }
-            Places places =
-                    id -> first + Route.of(route.tenant(), id).partition(partitions).orElseThrow();
-            return new Intent<>(
-                    route.deciding(), across.get().apply(places), Optional.empty(), spread);
+            Places places = id ->
+                    first + Route.of(route.tenant(), id).partition(partitions).orElseThrow();
+            return new Intent<>(route.deciding(), across.get().apply(places), Optional.empty(), spread);
         }
     }
 
@@ -233,8 +225,7 @@ public sealed interface Verb<S> {
     record Preparation<S>(Asking<S> inquiry, Supplier<Intent<S>> intent) implements Plan<S> {
         @Override
         public Step<S> begin(int partitions) {
-            return new Query<>(
-                    inquiry, Plan.ifAccepted(() -> new Execute<>(intent.get(), Done::new)));
+            return new Query<>(inquiry, Plan.ifAccepted(() -> new Execute<>(intent.get(), Done::new)));
         }
     }
 

@@ -24,8 +24,6 @@ public record Advance(@Width(1) int sink, long sequence) implements RecordComman
 
     @Override
     public Outcome<Exports> decide(Exports state, Moment moment) {
-        return sequence > state.reached(sink)
-                ? Outcome.logged(new Advanced(this))
-                : Outcome.answered(DONE);
+        return sequence > state.reached(sink) ? Outcome.logged(new Advanced(this)) : Outcome.answered(DONE);
     }
 }

@@ -17,8 +17,7 @@ public interface BatchPlans<S> {
      * @param first the number of the group's lowest partition
      * @param onRefused gets the answer of each item that must not be submitted
      */
-    default Plan<S> beforeBatch(
-            Map<Integer, Verb.Intent<S>> intents, int first, ObjIntConsumer<Answer> onRefused) {
+    default Plan<S> beforeBatch(Map<Integer, Verb.Intent<S>> intents, int first, ObjIntConsumer<Answer> onRefused) {
         throw new Invariant("the items of a batch have plans, and their feature runs none");
     }
 }

@@ -16,8 +16,7 @@ import java.util.function.Supplier;
  *     after that of another leader
  * @param <S> the state of the feature
  */
-public record Effect<S>(
-        String id, Supplier<OutboundCall> request, Function<CallResult, Command<S>> then) {
+public record Effect<S>(String id, Supplier<OutboundCall> request, Function<CallResult, Command<S>> then) {
     /** An effect whose call is cheap to build. */
     public Effect(String id, OutboundCall call, Function<CallResult, Command<S>> then) {
         this(id, () -> call, then);

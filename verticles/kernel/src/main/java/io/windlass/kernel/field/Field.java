@@ -16,12 +16,7 @@ import java.util.Optional;
  * @param <T> the value
  */
 public record Field<T>(
-        String name,
-        Place place,
-        Presence presence,
-        FieldType<T> type,
-        String example,
-        String missingCode) {
+        String name, Place place, Presence presence, FieldType<T> type, String example, String missingCode) {
     private static final String FOR_EXAMPLE = ", for example ";
 
     /** The part of a request that holds a field. */
@@ -54,8 +49,7 @@ public record Field<T>(
 
     /** An optional parameter of the query. */
     public static <T> Field<T> optionalQuery(String name, FieldType<T> type, String example) {
-        return new Field<>(
-                name, Place.QUERY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
+        return new Field<>(name, Place.QUERY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
     }
 
     /** A required field of the body. */
@@ -65,8 +59,7 @@ public record Field<T>(
 
     /** An optional field of the body. */
     public static <T> Field<T> optional(String name, FieldType<T> type, String example) {
-        return new Field<>(
-                name, Place.BODY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
+        return new Field<>(name, Place.BODY, Presence.OPTIONAL, type, example, FieldType.INVALID_FIELD);
     }
 
     /** Returns a copy that reports {@code code} when the field is missing. */
@@ -102,8 +95,7 @@ public record Field<T>(
                 : Optional.of(new Malformed(missingCode, name, name + " is required"));
     }
 
-    private static <T> Field<T> required(
-            String name, Place place, FieldType<T> type, String example) {
+    private static <T> Field<T> required(String name, Place place, FieldType<T> type, String example) {
         return new Field<>(name, place, Presence.REQUIRED, type, example, FieldType.INVALID_FIELD);
     }
 }

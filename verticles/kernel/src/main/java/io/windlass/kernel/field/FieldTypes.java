@@ -18,13 +18,12 @@ public final class FieldTypes {
     public static FieldType<String> text(String pattern, int lengthMax, String code) {
         Pattern compiled = Pattern.compile(pattern);
         return new Simple<>(
-                (name, raw) ->
-                        raw instanceof String text
-                                        && text.length() <= lengthMax
-                                        && isUnicode(text)
-                                        && compiled.matcher(text).matches()
-                                ? Read.good(text)
-                                : Read.bad(code, name, name + " must match " + pattern),
+                (name, raw) -> raw instanceof String text
+                                && text.length() <= lengthMax
+                                && isUnicode(text)
+                                && compiled.matcher(text).matches()
+                        ? Read.good(text)
+                        : Read.bad(code, name, name + " must match " + pattern),
                 textSchema(pattern, lengthMax));
     }
 
@@ -36,8 +35,7 @@ public final class FieldTypes {
      * @param lengthMin at least 1
      * @param code the error code for an invalid value
      */
-    public static TokenType token(
-            String first, String rest, int lengthMin, int lengthMax, String code) {
+    public static TokenType token(String first, String rest, int lengthMin, int lengthMax, String code) {
         return new TokenType(first, rest, lengthMin, lengthMax, code);
     }
 
@@ -65,8 +63,7 @@ public final class FieldTypes {
 
     /** A text of at most {@code lengthMax} characters, without control characters. */
     public static FieldType<String> words(int lengthMax) {
-        return text(
-                "^[^\\x00-\\x1f\\x7f]{0," + lengthMax + "}$", lengthMax, FieldType.INVALID_FIELD);
+        return text("^[^\\x00-\\x1f\\x7f]{0," + lengthMax + "}$", lengthMax, FieldType.INVALID_FIELD);
     }
 
     /** An enumeration of {@code values}, each spelled as {@code word} returns it. */
@@ -88,30 +85,21 @@ public final class FieldTypes {
     /** True or false. */
     public static FieldType<Boolean> flag() {
         return new Simple<>(
-                (name, raw) ->
-                        raw instanceof Boolean flag
-                                ? Read.good(flag)
-                                : Read.bad(
-                                        FieldType.INVALID_FIELD,
-                                        name,
-                                        name + " must be true or false"),
+                (name, raw) -> raw instanceof Boolean flag
+                        ? Read.good(flag)
+                        : Read.bad(FieldType.INVALID_FIELD, name, name + " must be true or false"),
                 out -> out.text("type", "boolean"));
     }
 
     /** A whole number between two bounds, both included. */
     public static FieldType<Long> whole(long min, long max) {
         return new Simple<>(
-                (name, raw) ->
-                        wholeNumber(raw) instanceof Long number && number >= min && number <= max
-                                ? Read.good(number)
-                                : Read.bad(
-                                        FieldType.INVALID_FIELD,
-                                        name,
-                                        name
-                                                + " must be a whole number from "
-                                                + min
-                                                + " to "
-                                                + max),
+                (name, raw) -> wholeNumber(raw) instanceof Long number && number >= min && number <= max
+                        ? Read.good(number)
+                        : Read.bad(
+                                FieldType.INVALID_FIELD,
+                                name,
+                                name + " must be a whole number from " + min + " to " + max),
                 out -> {
                     out.text("type", "integer");
                     if (min < Integer.MIN_VALUE || max > Integer.MAX_VALUE) {
@@ -143,12 +131,10 @@ public final class FieldTypes {
 
     /** A pagination cursor: a string for clients, an offset for the feature. */
     public static FieldType<Long> cursor() {
-        return new Simple<>(
-                digits(0, Integer.MAX_VALUE)::read,
-                out -> {
-                    out.text("type", "string");
-                    out.text("pattern", "^[0-9]+$");
-                });
+        return new Simple<>(digits(0, Integer.MAX_VALUE)::read, out -> {
+            out.text("type", "string");
+            out.text("pattern", "^[0-9]+$");
+        });
     }
 
     /** A list of at most {@code countMax} values of one kind. */
@@ -161,22 +147,17 @@ public final class FieldTypes {
      * lengthMax} characters together.
      */
     public static FieldType<Map<String, String>> texts(int countMax, int lengthMax) {
-        return new Simple<>(
-                (name, raw) -> readTexts(name, raw, countMax, lengthMax),
-                out -> {
-                    out.text("type", "object");
-                    out.number("maxProperties", countMax);
-                    out.object("additionalProperties", texts -> texts.text("type", "string"));
-                });
+        return new Simple<>((name, raw) -> readTexts(name, raw, countMax, lengthMax), out -> {
+            out.text("type", "object");
+            out.number("maxProperties", countMax);
+            out.object("additionalProperties", texts -> texts.text("type", "string"));
+        });
     }
 
-    private static Read<Map<String, String>> readTexts(
-            String name, Object raw, int countMax, int lengthMax) {
+    private static Read<Map<String, String>> readTexts(String name, Object raw, int countMax, int lengthMax) {
         if (!(raw instanceof Map<?, ?> map) || map.size() > countMax) {
             return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    name,
-                    name + " must be an object of at most " + countMax + " texts");
+                    FieldType.INVALID_FIELD, name, name + " must be an object of at most " + countMax + " texts");
         }
         Map<String, String> texts = new TreeMap<>();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -186,9 +167,7 @@ public final class FieldTypes {
                     || !isUnicode(key)
                     || !isUnicode(value)) {
                 return Read.bad(
-                        FieldType.INVALID_FIELD,
-                        name,
-                        name + " holds texts of at most " + lengthMax + " characters");
+                        FieldType.INVALID_FIELD, name, name + " holds texts of at most " + lengthMax + " characters");
             }
             texts.put(key, value);
         }
@@ -230,8 +209,7 @@ public final class FieldTypes {
 
         private Read<List<T>> read(String name, Object raw, Reader<T> reader) {
             if (!(raw instanceof List<?> list) || list.size() > countMax) {
-                return Read.bad(
-                        INVALID_FIELD, name, name + " must be a list of at most " + countMax);
+                return Read.bad(INVALID_FIELD, name, name + " must be a list of at most " + countMax);
             }
             List<T> values = new ArrayList<>();
             for (Object one : list) {

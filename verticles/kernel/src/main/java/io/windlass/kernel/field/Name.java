@@ -18,9 +18,7 @@ record Name(String code) implements FieldType<String> {
     /** Decodes {@code bytes}; empty if they are not valid UTF-8. */
     static Optional<String> ofBytes(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        boolean isExact =
-                text.indexOf('\ufffd') < 0
-                        || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
+        boolean isExact = text.indexOf('\ufffd') < 0 || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
         return isExact ? Optional.of(text) : Optional.empty();
     }
 
@@ -31,10 +29,7 @@ record Name(String code) implements FieldType<String> {
                 : Read.bad(
                         code,
                         name,
-                        name
-                                + " must be a text of 1 to "
-                                + BYTES_MAX
-                                + " bytes of UTF-8 without control characters");
+                        name + " must be a text of 1 to " + BYTES_MAX + " bytes of UTF-8 without control characters");
     }
 
     /**
@@ -59,9 +54,7 @@ record Name(String code) implements FieldType<String> {
         if (text.isEmpty() || text.length() > BYTES_MAX) {
             return false;
         }
-        return isAscii
-                || (FieldTypes.isUnicode(text)
-                        && text.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX);
+        return isAscii || (FieldTypes.isUnicode(text) && text.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX);
     }
 
     @Override

@@ -10,9 +10,7 @@ public final class PlainText {
 
     /** The plus of an exponent arrives as a space, unless the client has escaped it. */
     private static final Pattern DECIMAL =
-            Pattern.compile(
-                    "[-+]?(?:[0-9]{1,18}(?:\\.[0-9]{0,80})?|\\.[0-9]{1,80})"
-                            + "(?:[eE][-+ ]?[0-9]{1,3})?");
+            Pattern.compile("[-+]?(?:[0-9]{1,18}(?:\\.[0-9]{0,80})?|\\.[0-9]{1,80})" + "(?:[eE][-+ ]?[0-9]{1,3})?");
 
     private PlainText() {}
 
@@ -32,8 +30,6 @@ public final class PlainText {
 
     /** The whole number of a text or a JSON value, in any notation: {@code 120}, {@code 1.2E2}. */
     public static Optional<Long> whole(Object text) {
-        return FieldTypes.wholeNumber(raw(text)) instanceof Long number
-                ? Optional.of(number)
-                : Optional.empty();
+        return FieldTypes.wholeNumber(raw(text)) instanceof Long number ? Optional.of(number) : Optional.empty();
     }
 }

@@ -17,9 +17,7 @@ public sealed interface Read<T> {
 
     /** Applies {@code next} to the value; an error is passed through. */
     default <U> Read<U> then(Function<T, Read<U>> next) {
-        return this instanceof Good<T> good
-                ? next.apply(good.value)
-                : new Bad<>(((Bad<T>) this).why);
+        return this instanceof Good<T> good ? next.apply(good.value) : new Bad<>(((Bad<T>) this).why);
     }
 
     /** A value that was read. */

@@ -68,11 +68,10 @@ public final class Shapes {
 
     /** An object whose members have any names and are strings. */
     public static Result.Shape stringMap(String example) {
-        Document schema =
-                out -> {
-                    out.text("type", "object");
-                    out.object("additionalProperties", each -> each.text("type", "string"));
-                };
+        Document schema = out -> {
+            out.text("type", "object");
+            out.object("additionalProperties", each -> each.text("type", "string"));
+        };
         return value(raw -> raw instanceof Map, schema, example);
     }
 
@@ -86,13 +85,10 @@ public final class Shapes {
     }
 
     /** A type that occurs only in answers, never in requests. */
-    private record OutputType(Predicate<Object> takes, Document schema)
-            implements FieldType<Object> {
+    private record OutputType(Predicate<Object> takes, Document schema) implements FieldType<Object> {
         @Override
         public Read<Object> read(String name, Object raw) {
-            return takes.test(raw)
-                    ? Read.good(raw)
-                    : Read.bad(INVALID_FIELD, name, name + " cannot be " + raw);
+            return takes.test(raw) ? Read.good(raw) : Read.bad(INVALID_FIELD, name, name + " cannot be " + raw);
         }
     }
 }

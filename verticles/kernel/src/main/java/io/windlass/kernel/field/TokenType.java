@@ -19,8 +19,7 @@ public final class TokenType implements FieldType<String> {
         this.lengthMin = lengthMin;
         this.lengthMax = lengthMax;
         this.code = code;
-        this.pattern =
-                "^[" + first + "][" + rest + "]{" + (lengthMin - 1) + "," + (lengthMax - 1) + "}$";
+        this.pattern = "^[" + first + "][" + rest + "]{" + (lengthMin - 1) + "," + (lengthMax - 1) + "}$";
         this.schema = FieldTypes.textSchema(pattern, lengthMax);
     }
 

@@ -21,11 +21,10 @@ public final class FormatFeature implements Feature<Formats> {
     public static final int NEWEST = 3;
 
     /** The answer to a command whose events some nodes may not be able to read yet. */
-    public static final Unavailable TOO_NEW =
-            new Unavailable(
-                    Unavailable.Reason.STARTING,
-                    "the nodes still write the format of the previous version: finish the"
-                            + " upgrade with POST /v1/cluster/format");
+    public static final Unavailable TOO_NEW = new Unavailable(
+            Unavailable.Reason.STARTING,
+            "the nodes still write the format of the previous version: finish the"
+                    + " upgrade with POST /v1/cluster/format");
 
     private FormatFeature() {}
 

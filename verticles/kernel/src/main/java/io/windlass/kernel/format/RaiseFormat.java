@@ -19,8 +19,6 @@ public record RaiseFormat(@Width(2) int format) implements RecordCommand<Formats
 
     @Override
     public Outcome<Formats> decide(Formats state, Moment moment) {
-        return format > state.inUse()
-                ? Outcome.logged(new FormatRaised(this))
-                : Outcome.answered(DONE);
+        return format > state.inUse() ? Outcome.logged(new FormatRaised(this)) : Outcome.answered(DONE);
     }
 }

@@ -60,9 +60,7 @@ public final class JobRunner<S> {
         partition.ask(
                 feature,
                 (rows, now) ->
-                        next(rows)
-                                .<Finding<S>>map(step -> traced(step, made))
-                                .orElseGet(Lookup::done),
+                        next(rows).<Finding<S>>map(step -> traced(step, made)).orElseGet(Lookup::done),
                 reply -> {
                     if (made.isEmpty()) {
                         goOn(partition, reply);
@@ -88,11 +86,10 @@ public final class JobRunner<S> {
     }
 
     private Finding<S> traced(LogJob.Step<S> step, List<Command<S>> made) {
-        return new Finding.Traced<>(
-                log -> {
-                    step.run(log).ifPresent(made::add);
-                    return rows -> Lookup.done();
-                });
+        return new Finding.Traced<>(log -> {
+            step.run(log).ifPresent(made::add);
+            return rows -> Lookup.done();
+        });
     }
 
     private void goOn(Partition partition, Reply reply) {

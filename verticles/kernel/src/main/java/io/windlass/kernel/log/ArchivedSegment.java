@@ -84,8 +84,7 @@ final class ArchivedSegment implements DiskReader {
         while (target.hasRemaining() && at < bytes) {
             inflate((int) (at / BLOCK_BYTES));
             int from = (int) (at % BLOCK_BYTES);
-            int count =
-                    (int) Math.min(Math.min(BLOCK_BYTES - from, target.remaining()), bytes - at);
+            int count = (int) Math.min(Math.min(BLOCK_BYTES - from, target.remaining()), bytes - at);
             target.put(plain, from, count);
             at += count;
         }
@@ -127,9 +126,7 @@ final class ArchivedSegment implements DiskReader {
         Source footer = new Source(range(file, end, FOOTER_BYTES));
         int format = footer.u32();
         int length = footer.u32();
-        if (format != FORMAT
-                || length < INDEX_BYTES_MIN
-                || length > Math.min(end, INDEX_BYTES_MAX)) {
+        if (format != FORMAT || length < INDEX_BYTES_MIN || length > Math.min(end, INDEX_BYTES_MAX)) {
             throw new DamagedLogException(path, end, "the footer is unreadable");
         }
         byte[] index = range(file, end - length, length);

@@ -33,10 +33,7 @@ public final class CommitHint implements Closeable {
     /** Opens the hint of a log directory, or makes it. */
     public static CommitHint open(Disk disk, String directory) throws IOException {
         String path = path(directory);
-        return new CommitHint(
-                disk.list(directory).contains(NAME)
-                        ? disk.open(path)
-                        : disk.create(path, FILE_BYTES));
+        return new CommitHint(disk.list(directory).contains(NAME) ? disk.open(path) : disk.create(path, FILE_BYTES));
     }
 
     /** Reads the hint of a log that another process may be writing, 0 if there is none. */

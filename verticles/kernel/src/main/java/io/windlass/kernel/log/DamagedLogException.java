@@ -12,15 +12,14 @@ public final class DamagedLogException extends IOException {
 
     /** Names the file and the offset of the damage, and what to do. */
     public DamagedLogException(String file, long offset, String what) {
-        super(
-                "damaged log: "
-                        + what
-                        + " in file "
-                        + file
-                        + " at offset "
-                        + offset
-                        + ". Committed events are affected, so nothing was changed. Restore this"
-                        + " file from a backup or from another replica, then start again.");
+        super("damaged log: "
+                + what
+                + " in file "
+                + file
+                + " at offset "
+                + offset
+                + ". Committed events are affected, so nothing was changed. Restore this"
+                + " file from a backup or from another replica, then start again.");
         this.file = file;
         this.damage = what + " in file " + file + " at offset " + offset;
     }

@@ -36,8 +36,7 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
     public static final int FORMAT = 3;
 
     /** The catalog of a log that never had kept files. */
-    public static final KeptFiles NONE =
-            new KeptFiles(new History.Begin(0, 0), 1L << 62, List.of());
+    public static final KeptFiles NONE = new KeptFiles(new History.Begin(0, 0), 1L << 62, List.of());
 
     private static final String CATALOG = "catalog";
 
@@ -68,9 +67,7 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
             return NONE;
         }
         byte[] content =
-                disk.read(path(log))
-                        .orElseThrow(
-                                () -> new DamagedLogException(path(log), 0, "the file is missing"));
+                disk.read(path(log)).orElseThrow(() -> new DamagedLogException(path(log), 0, "the file is missing"));
         return decode(log, content);
     }
 
@@ -90,28 +87,23 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
         long nextName = source.u64();
         List<Entry> files = new ArrayList<>();
         while (source.remaining() > 0) {
-            files.add(
-                    new Entry(
-                            source.u64(), source.u64(), source.u64(), source.u64(), source.u64()));
+            files.add(new Entry(source.u64(), source.u64(), source.u64(), source.u64(), source.u64()));
         }
         return new KeptFiles(logStart, nextName, List.copyOf(files));
     }
 
     /** The content of the catalog's file. */
     public byte[] encode() {
-        Sink sink =
-                new Sink(1 << 10)
-                        .u32(FORMAT)
-                        .u64(logStart.segment())
-                        .u64(logStart.firstSequence())
-                        .u64(nextName);
-        files.forEach(
-                file ->
-                        sink.u64(file.name)
-                                .u64(file.first)
-                                .u64(file.end)
-                                .u64(file.bytes)
-                                .u64(file.neededBytes));
+        Sink sink = new Sink(1 << 10)
+                .u32(FORMAT)
+                .u64(logStart.segment())
+                .u64(logStart.firstSequence())
+                .u64(nextName);
+        files.forEach(file -> sink.u64(file.name)
+                .u64(file.first)
+                .u64(file.end)
+                .u64(file.bytes)
+                .u64(file.neededBytes));
         return sink.u32(Hashes.crc32c(sink.array(), 0, sink.length())).toBytes();
     }
 
@@ -135,14 +127,8 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
                 nextName,
                 files.stream()
                         .filter(file -> file.first < end)
-                        .map(
-                                file ->
-                                        new Entry(
-                                                file.name,
-                                                file.first,
-                                                Math.min(file.end, end),
-                                                file.bytes,
-                                                file.neededBytes))
+                        .map(file ->
+                                new Entry(file.name, file.first, Math.min(file.end, end), file.bytes, file.neededBytes))
                         .toList());
     }
 

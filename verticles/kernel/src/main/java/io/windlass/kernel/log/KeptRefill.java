@@ -26,11 +26,7 @@ public final class KeptRefill {
     /**
      * @param sources the other replica's files that overlap {@code file}, in order, at least one
      */
-    public KeptRefill(
-            int partition,
-            KeptFiles.Entry file,
-            List<KeptFiles.Entry> sources,
-            KeptRewrite.Output output) {
+    public KeptRefill(int partition, KeptFiles.Entry file, List<KeptFiles.Entry> sources, KeptRewrite.Output output) {
         this.file = file;
         this.sources = sources;
         this.writer = new KeptWriter(partition, file.name(), file.first(), output);
@@ -79,9 +75,7 @@ public final class KeptRefill {
         byte[] events = new byte[frame.length() - LogFrameHeader.BYTES];
         pending.position(pending.position() + LogFrameHeader.BYTES).get(events);
         if (gate.admits(frame) && events.length > 0 && frame.firstSequence() >= file.first()) {
-            writer.add(
-                    new KeptRewrite.Run(frame.firstSequence(), frame.count(), events),
-                    frame.timeNanos());
+            writer.add(new KeptRewrite.Run(frame.firstSequence(), frame.count(), events), frame.timeNanos());
         }
     }
 

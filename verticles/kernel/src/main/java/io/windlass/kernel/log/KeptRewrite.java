@@ -28,13 +28,8 @@ public final class KeptRewrite implements Closeable {
     @FunctionalInterface
     public interface Sieve {
         /** Keeps every event. */
-        Sieve ALL =
-                frame ->
-                        List.of(
-                                new Run(
-                                        frame.header().firstSequence(),
-                                        frame.header().count(),
-                                        frame.payload()));
+        Sieve ALL = frame ->
+                List.of(new Run(frame.header().firstSequence(), frame.header().count(), frame.payload()));
 
         /** The runs that stay, in order. */
         List<Run> sift(LogReader.Frame frame);
@@ -50,12 +45,7 @@ public final class KeptRewrite implements Closeable {
     }
 
     /** Prepares the file {@code name} from {@code sources}, which follow each other. */
-    public KeptRewrite(
-            LogReader reader,
-            List<KeptFiles.Entry> sources,
-            long name,
-            Sieve sieve,
-            Output output) {
+    public KeptRewrite(LogReader reader, List<KeptFiles.Entry> sources, long name, Sieve sieve, Output output) {
         this.reader = reader;
         this.index = new KeptFiles(KeptFiles.NONE.logStart(), 0, sources).index();
         this.sources = sources;
@@ -66,8 +56,7 @@ public final class KeptRewrite implements Closeable {
     }
 
     /** Prepares the copy of one file. */
-    public static KeptRewrite copy(
-            ReadableDisk disk, LogSettings log, KeptFiles.Entry file, CopyTarget target) {
+    public static KeptRewrite copy(ReadableDisk disk, LogSettings log, KeptFiles.Entry file, CopyTarget target) {
         String path = KeptFiles.beside(log).path(file.name());
         return new KeptRewrite(
                 KeptFiles.reader(disk, log),
@@ -96,8 +85,7 @@ public final class KeptRewrite implements Closeable {
 
     /** The complete file's entry in the catalog. */
     public KeptFiles.Entry entry(long neededBytes) {
-        return new KeptFiles.Entry(
-                name, sources.get(0).first(), end(), writer.bytes(), neededBytes);
+        return new KeptFiles.Entry(name, sources.get(0).first(), end(), writer.bytes(), neededBytes);
     }
 
     @Override

@@ -44,16 +44,7 @@ final class KeptWriter {
         }
         int length = LogFrameHeader.lengthFor(run.events().length);
         ByteBuffer frame = ByteBuffer.allocate(length);
-        new LogFrameHeader(
-                        length,
-                        LogFrameHeader.Kind.EVENTS,
-                        0,
-                        0,
-                        run.count(),
-                        0,
-                        run.firstSequence(),
-                        timeNanos,
-                        0)
+        new LogFrameHeader(length, LogFrameHeader.Kind.EVENTS, 0, 0, run.count(), 0, run.firstSequence(), timeNanos, 0)
                 .write(frame, run.events());
         write(frame.flip());
         next = run.firstSequence() + run.count();

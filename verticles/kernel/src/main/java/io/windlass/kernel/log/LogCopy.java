@@ -173,15 +173,13 @@ public final class LogCopy implements Closeable {
     }
 
     private Optional<LogFrameHeader> expectedAt(int at) {
-        return LogFrameHeader.read(block, at)
-                .filter(frame -> frame.index() == index + 1 && frame.term() >= term);
+        return LogFrameHeader.read(block, at).filter(frame -> frame.index() == index + 1 && frame.term() >= term);
     }
 
     private void refuseUnlessFollowed(long committed) throws IOException {
         boolean clean = block.remaining() < Integer.BYTES || block.getInt(0) == 0;
         if (!clean || segment == index + 1 || !exists(index + 1)) {
-            throw new DamagedLogException(
-                    settings.path(segment), offset, LogEvidence.unreadable(index + 1, committed));
+            throw new DamagedLogException(settings.path(segment), offset, LogEvidence.unreadable(index + 1, committed));
         }
     }
 

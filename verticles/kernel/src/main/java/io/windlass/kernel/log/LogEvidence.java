@@ -63,8 +63,7 @@ final class LogEvidence {
      * Throws if something written after the unreadable place shows that it was committed: a later
      * segment, or a later frame that says so.
      */
-    void refuseIfContinued(DiskReader file, long segment, long offset, long index)
-            throws IOException {
+    void refuseIfContinued(DiskReader file, long segment, long offset, long index) throws IOException {
         refuseIfFollowed(segment, offset, index);
         learnFromLaterFrames(file, offset);
         refuseIfCommitted(index, settings.path(segment), offset);
@@ -126,8 +125,7 @@ final class LogEvidence {
         file.read(offset, rest);
         rest.flip();
         for (int at = 0; at + LogFrameHeader.BYTES <= rest.limit(); at += STEP) {
-            Optional<LogFrameHeader> later =
-                    rest.getInt(at) == 0 ? Optional.empty() : LogFrameHeader.read(rest, at);
+            Optional<LogFrameHeader> later = rest.getInt(at) == 0 ? Optional.empty() : LogFrameHeader.read(rest, at);
             later.ifPresent(header -> learn(header.commitIndex()));
         }
     }

@@ -89,9 +89,7 @@ public final class LogFeed implements Closeable {
         for (int i = segments.size() - 1; i >= 0; i--) {
             long first = segments.get(i);
             // An archived segment is never blank, and may be in the object store.
-            if (first == 1
-                    || (first <= frame
-                            && !(plain.contains(first) && settings.isBlank(disk, first)))) {
+            if (first == 1 || (first <= frame && !(plain.contains(first) && settings.isBlank(disk, first)))) {
                 return Optional.of(first);
             }
         }
@@ -174,8 +172,7 @@ public final class LogFeed implements Closeable {
     }
 
     private DamagedLogException damage() {
-        return new DamagedLogException(
-                settings.path(segment), offset, "the entry " + (index + 1) + " is unreadable");
+        return new DamagedLogException(settings.path(segment), offset, "the entry " + (index + 1) + " is unreadable");
     }
 
     private static ByteBuffer room(int bytes) {

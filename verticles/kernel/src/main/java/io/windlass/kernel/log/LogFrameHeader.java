@@ -88,15 +88,7 @@ public record LogFrameHeader(
     /** Returns a copy with another commit index. */
     public LogFrameHeader knowing(long otherCommitIndex) {
         return new LogFrameHeader(
-                length,
-                kind,
-                decidedTerm,
-                term,
-                count,
-                index,
-                firstSequence,
-                timeNanos,
-                otherCommitIndex);
+                length, kind, decidedTerm, term, count, index, firstSequence, timeNanos, otherCommitIndex);
     }
 
     /** Writes a whole frame at the target's position, checksum included. */
@@ -141,17 +133,16 @@ public record LogFrameHeader(
                 || source.getInt(at + Integer.BYTES) != checksum(source, at, length)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new LogFrameHeader(
-                        length,
-                        kind.get(),
-                        source.getInt(at + 12),
-                        source.getInt(at + 16),
-                        source.getInt(at + 20),
-                        source.getLong(at + 24),
-                        source.getLong(at + 32),
-                        source.getLong(at + 40),
-                        source.getLong(at + 48)));
+        return Optional.of(new LogFrameHeader(
+                length,
+                kind.get(),
+                source.getInt(at + 12),
+                source.getInt(at + 16),
+                source.getInt(at + 20),
+                source.getLong(at + 24),
+                source.getLong(at + 32),
+                source.getLong(at + 40),
+                source.getLong(at + 48)));
     }
 
     private static boolean isPlausible(int length, int available) {

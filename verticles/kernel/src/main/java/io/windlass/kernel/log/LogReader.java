@@ -26,8 +26,7 @@ public final class LogReader implements Closeable {
 
     private final ReadableDisk disk;
     private final LogSettings settings;
-    private ByteBuffer block =
-            ByteBuffer.allocateDirect(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
     /** The place of the block's first byte; the segment is negative if there is none. */
     private long blockSegment = -1;
@@ -51,15 +50,14 @@ public final class LogReader implements Closeable {
     private FrameLocation lastPlace = new FrameLocation(0, 0);
 
     /** An LRU cache of the marks of scanned segments. */
-    private final Map<Long, MarkedSegment> scanned =
-            new LinkedHashMap<>(16, 0.75f, true) {
-                private static final long serialVersionUID = 1L;
+    private final Map<Long, MarkedSegment> scanned = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
 
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<Long, MarkedSegment> eldest) {
-                    return size() > SCANNED_SEGMENTS;
-                }
-            };
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Long, MarkedSegment> eldest) {
+            return size() > SCANNED_SEGMENTS;
+        }
+    };
 
     /**
      * A frame that was read.
@@ -69,8 +67,7 @@ public final class LogReader implements Closeable {
      */
     public record Frame(LogFrameHeader header, byte[] payload) {
         boolean holds(long sequence) {
-            return header.firstSequence() <= sequence
-                    && sequence < header.firstSequence() + header.count();
+            return header.firstSequence() <= sequence && sequence < header.firstSequence() + header.count();
         }
     }
 
@@ -209,9 +206,8 @@ public final class LogReader implements Closeable {
         MarkedSegment marks = new MarkedSegment(place.segment());
         // Always mark the start, so that a damaged first frame is reported by the read.
         marks.add(begin.firstSequence(), place.offset());
-        ByteBuffer all =
-                ByteBuffer.allocateDirect(Math.max(1 << 21, settings.frameBytesMax()))
-                        .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer all = ByteBuffer.allocateDirect(Math.max(1 << 21, settings.frameBytesMax()))
+                .order(ByteOrder.LITTLE_ENDIAN);
         long offset = place.offset();
         int used = 1;
         while (used > 0) {
@@ -245,10 +241,7 @@ public final class LogReader implements Closeable {
      */
     private LogFrameHeader load(long segment, long offset, long committedTo) throws IOException {
         long at = offset - blockOffset;
-        if (segment == blockSegment
-                && offset <= blockCommittedTo
-                && at >= 0
-                && at < block.limit()) {
+        if (segment == blockSegment && offset <= blockCommittedTo && at >= 0 && at < block.limit()) {
             Optional<LogFrameHeader> there = LogFrameHeader.read(block, (int) at);
             if (there.isPresent()) {
                 loadedAt = (int) at;
@@ -265,8 +258,7 @@ public final class LogReader implements Closeable {
         blockCommittedTo = committedTo;
         Optional<LogFrameHeader> header = LogFrameHeader.read(block, 0);
         if (header.isEmpty()) {
-            throw new DamagedLogException(
-                    settings.path(segment), offset, "a committed entry is unreadable");
+            throw new DamagedLogException(settings.path(segment), offset, "a committed entry is unreadable");
         }
         return header.get();
     }

@@ -38,8 +38,7 @@ public final class LogRecovery implements Closeable {
          *
          * @param payload its events, valid during the call only
          */
-        void frame(LogFrameHeader header, ByteBuffer payload, FrameLocation place)
-                throws IOException;
+        void frame(LogFrameHeader header, ByteBuffer payload, FrameLocation place) throws IOException;
     }
 
     /** A recovery that has not read anything yet. */
@@ -113,10 +112,9 @@ public final class LogRecovery implements Closeable {
 
     private void open(long firstIndex) throws IOException {
         segment = firstIndex;
-        file =
-                settings.plainSegments(disk).contains(firstIndex)
-                        ? disk.open(settings.path(firstIndex))
-                        : settings.open(disk, firstIndex);
+        file = settings.plainSegments(disk).contains(firstIndex)
+                ? disk.open(settings.path(firstIndex))
+                : settings.open(disk, firstIndex);
         fill(0);
         offset = 0;
         if (SegmentHeader.matches(block, settings.partition(), firstIndex)) {
@@ -134,11 +132,10 @@ public final class LogRecovery implements Closeable {
         while (next.isPresent()) {
             LogFrameHeader header = next.get();
             evidence.learn(header.commitIndex());
-            ByteBuffer payload =
-                    block.duplicate()
-                            .limit(at + header.length())
-                            .position(at + LogFrameHeader.BYTES)
-                            .slice();
+            ByteBuffer payload = block.duplicate()
+                    .limit(at + header.length())
+                    .position(at + LogFrameHeader.BYTES)
+                    .slice();
             sink.frame(header, payload, new FrameLocation(segment, offset + at));
             nextIndex = header.index() + 1;
             lastTerm = header.term();

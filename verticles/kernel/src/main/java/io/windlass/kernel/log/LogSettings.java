@@ -16,12 +16,7 @@ import java.util.TreeSet;
  * @param frameBytesMax the largest frame, at most a quarter of a segment
  * @param unsyncedBytesMax how many bytes are written at most between two syncs
  */
-public record LogSettings(
-        String directory,
-        int partition,
-        long segmentBytes,
-        int frameBytesMax,
-        int unsyncedBytesMax) {
+public record LogSettings(String directory, int partition, long segmentBytes, int frameBytesMax, int unsyncedBytesMax) {
     /** The bytes of events that fit into the largest frame. */
     public int eventBytesMax() {
         return (frameBytesMax & -LogFrameHeader.ALIGNMENT) - LogFrameHeader.BYTES;

@@ -16,8 +16,7 @@ import java.util.Set;
  */
 public record SealedSegment(long first, long last, boolean isArchived) {
     /** The sealed segments of a log that has committed up to an index, the oldest first. */
-    public static List<SealedSegment> list(ReadableDisk disk, LogSettings log, long commitIndex)
-            throws IOException {
+    public static List<SealedSegment> list(ReadableDisk disk, LogSettings log, long commitIndex) throws IOException {
         Set<Long> plain = Set.copyOf(log.plainSegments(disk));
         List<SealedSegment> sealed = new ArrayList<>();
         long previous = 0;

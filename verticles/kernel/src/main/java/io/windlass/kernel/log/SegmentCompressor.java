@@ -47,8 +47,8 @@ final class SegmentCompressor implements DiskDraft {
         marks.write(index);
         int length = index.length();
         int sum = Hashes.crc32c(index.array(), 0, length);
-        file.append(
-                ByteBuffer.wrap(index.u32(ArchivedSegment.FORMAT).u32(length).u32(sum).toBytes()));
+        file.append(ByteBuffer.wrap(
+                index.u32(ArchivedSegment.FORMAT).u32(length).u32(sum).toBytes()));
         file.finish();
     }
 

@@ -43,8 +43,8 @@ public final class SegmentScan implements Closeable {
     }
 
     /** A scan whose last step puts the file of {@code to} in place; that may be {@code from}. */
-    public static SegmentScan copying(
-            Disk disk, LogSettings log, SealedSegment from, SealedSegment to) throws IOException {
+    public static SegmentScan copying(Disk disk, LogSettings log, SealedSegment from, SealedSegment to)
+            throws IOException {
         if (!disk.hasRoom(log.segmentBytes())) {
             throw new IOException("no space for a copy of " + from.path(log));
         }
@@ -83,9 +83,7 @@ public final class SegmentScan implements Closeable {
         }
         read((int) Math.min(STEP_BYTES, log.segmentBytes()));
         if (offset == 0) {
-            require(
-                    SegmentHeader.matches(block, log.partition(), segment.first()),
-                    "the header is unreadable");
+            require(SegmentHeader.matches(block, log.partition(), segment.first()), "the header is unreadable");
             skip();
         } else if (next <= segment.last()) {
             checkFrames();
@@ -160,11 +158,10 @@ public final class SegmentScan implements Closeable {
 
     private void read(int bytes) throws IOException {
         if (file.isEmpty()) {
-            file =
-                    Optional.of(
-                            segment.isArchived()
-                                    ? ArchivedSegment.open(disk, segment.path(log), segment.first())
-                                    : log.open(disk, segment.first()));
+            file = Optional.of(
+                    segment.isArchived()
+                            ? ArchivedSegment.open(disk, segment.path(log), segment.first())
+                            : log.open(disk, segment.first()));
         }
         if (block.capacity() < bytes) {
             block = ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);

@@ -45,8 +45,7 @@ public final class SegmentedLog implements Closeable {
 
     /** Stages a frame at the end of the log; it is durable after the next {@link #flush}. */
     public FrameLocation append(LogFrameHeader header, byte[] payload) throws IOException {
-        Invariant.hold(
-                header.length() <= settings.frameBytesMax(), "a frame is larger than the limit");
+        Invariant.hold(header.length() <= settings.frameBytesMax(), "a frame is larger than the limit");
         if (staged.position() + header.length() > settings.unsyncedBytesMax()) {
             flush();
         }

@@ -31,8 +31,7 @@ public final class StoreWaits {
      * Wraps a read, which takes the receiver of its failure: it is repeated for each part that it
      * lacks, and refused if the store fails or takes too long.
      */
-    public Consumer<Consumer<Exception>> around(
-            Consumer<Consumer<Exception>> read, Consumer<Answer> onRefusal) {
+    public Consumer<Consumer<Exception>> around(Consumer<Consumer<Exception>> read, Consumer<Answer> onRefusal) {
         return onFailure -> new Attempts(read, onRefusal, onFailure).run();
     }
 
@@ -47,20 +46,15 @@ public final class StoreWaits {
         private final Consumer<Exception> onFailure;
         private OptionalLong since = OptionalLong.empty();
 
-        Attempts(
-                Consumer<Consumer<Exception>> read,
-                Consumer<Answer> onRefusal,
-                Consumer<Exception> onFailure) {
+        Attempts(Consumer<Consumer<Exception>> read, Consumer<Answer> onRefusal, Consumer<Exception> onFailure) {
             this.read = read;
             this.onRefusal = onRefusal;
             this.onFailure = onFailure;
         }
 
         void run() {
-            read.accept(
-                    problem ->
-                            StoredFileException.in(problem)
-                                    .ifPresentOrElse(this::await, () -> onFailure.accept(problem)));
+            read.accept(problem ->
+                    StoredFileException.in(problem).ifPresentOrElse(this::await, () -> onFailure.accept(problem)));
         }
 
         private void await(StoredFileException lack) {
@@ -71,12 +65,9 @@ public final class StoreWaits {
                     && lack.await(() -> loop.execute(this::again))) {
                 waiting++;
             } else {
-                onRefusal.accept(
-                        new Unavailable(
-                                Unavailable.Reason.REPLICA_BEHIND,
-                                "this needs archived events, and "
-                                        + lack.getMessage()
-                                        + ": try again later"));
+                onRefusal.accept(new Unavailable(
+                        Unavailable.Reason.REPLICA_BEHIND,
+                        "this needs archived events, and " + lack.getMessage() + ": try again later"));
             }
         }
 

@@ -32,8 +32,7 @@ final class Zeros {
      * Zeroes {@code [from, end)} backwards in synced steps, so that after a crash any leftover data
      * lies within one step of the intact prefix.
      */
-    static void writeBackwards(DiskFile file, long from, long end, int stepBytes)
-            throws IOException {
+    static void writeBackwards(DiskFile file, long from, long end, int stepBytes) throws IOException {
         for (long until = end; until > from; until -= stepBytes) {
             if (write(file, Math.max(from, until - stepBytes), until)) {
                 file.sync();

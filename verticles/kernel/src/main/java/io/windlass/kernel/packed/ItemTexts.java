@@ -109,8 +109,7 @@ public final class ItemTexts {
     public boolean is(int field, byte[] text) {
         int place = places[(count - 1) * fields + field];
         int at = place >>> LENGTH_BITS;
-        return lengthAt(place) == text.length
-                && Arrays.equals(bytes, at, at + text.length, text, 0, text.length);
+        return lengthAt(place) == text.length && Arrays.equals(bytes, at, at + text.length, text, 0, text.length);
     }
 
     /** Copies a field of the current item; the field must be set. */
@@ -123,11 +122,7 @@ public final class ItemTexts {
     /** A field of an item, empty if it is not set. */
     public String text(int item, int field) {
         int place = places[item * fields + field];
-        return new String(
-                bytes,
-                place >>> LENGTH_BITS,
-                Math.max(0, lengthAt(place)),
-                StandardCharsets.ISO_8859_1);
+        return new String(bytes, place >>> LENGTH_BITS, Math.max(0, lengthAt(place)), StandardCharsets.ISO_8859_1);
     }
 
     /** Receives the bytes of a field. */

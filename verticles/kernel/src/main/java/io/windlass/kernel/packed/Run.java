@@ -81,8 +81,7 @@ public final class Run {
 
     private int length(int at) {
         int length = LittleEndian.u32(steps, at);
-        Invariant.hold(
-                length >= HEAD_BYTES && length <= steps.length - at, "a step does not fit its run");
+        Invariant.hold(length >= HEAD_BYTES && length <= steps.length - at, "a step does not fit its run");
         return length;
     }
 

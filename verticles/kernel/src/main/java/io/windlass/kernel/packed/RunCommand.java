@@ -43,9 +43,7 @@ public interface RunCommand<S> extends Command<S> {
 
     /** The event of a step; empty if the step is not the next one. */
     default Optional<Event<S>> decideStep(S state, int step, Moment moment) {
-        return run().previous(step) == received(state)
-                ? decideNext(state, step, moment)
-                : Optional.empty();
+        return run().previous(step) == received(state) ? decideNext(state, step, moment) : Optional.empty();
     }
 
     /** Decides a run of one step: a duplicate has no effect, and a gap is refused. */
@@ -57,12 +55,8 @@ public interface RunCommand<S> extends Command<S> {
         }
         return decideStep(state, 0, moment)
                 .map(Outcome::logged)
-                .orElseGet(
-                        () ->
-                                Outcome.answered(
-                                        new Unavailable(
-                                                Unavailable.Reason.OVERLOADED,
-                                                "the step before this one has not arrived")));
+                .orElseGet(() -> Outcome.answered(
+                        new Unavailable(Unavailable.Reason.OVERLOADED, "the step before this one has not arrived")));
     }
 
     /** A step continues work that was admitted elsewhere. */

@@ -40,11 +40,8 @@ public final class Alignment<S> {
         }
 
         /** Like {@link #read}, and also possible where the node has no replica. */
-        default <S, R> void look(
-                Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
-            read(
-                    here -> then.accept(lookup.read(here.committed(feature), here.committed())),
-                    otherwise);
+        default <S, R> void look(Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
+            read(here -> then.accept(lookup.read(here.committed(feature), here.committed())), otherwise);
         }
 
         /**
@@ -52,21 +49,17 @@ public final class Alignment<S> {
          *
          * @param done called once, on any thread, with true if all commands got an outcome
          */
-        default <S> void submit(
-                Feature<S> feature, List<Command<S>> commands, Consumer<Boolean> done) {
+        default <S> void submit(Feature<S> feature, List<Command<S>> commands, Consumer<Boolean> done) {
             int[] open = {commands.size()};
             boolean[] taken = {true};
-            Consumer<Reply> onReply =
-                    reply -> {
-                        open[0]--;
-                        taken[0] &= !(reply.answer() instanceof Unavailable);
-                        if (open[0] == 0) {
-                            done.accept(taken[0]);
-                        }
-                    };
-            read(
-                    here -> commands.forEach(command -> here.submit(feature, command, onReply)),
-                    () -> done.accept(false));
+            Consumer<Reply> onReply = reply -> {
+                open[0]--;
+                taken[0] &= !(reply.answer() instanceof Unavailable);
+                if (open[0] == 0) {
+                    done.accept(taken[0]);
+                }
+            };
+            read(here -> commands.forEach(command -> here.submit(feature, command, onReply)), () -> done.accept(false));
         }
     }
 
@@ -83,8 +76,7 @@ public final class Alignment<S> {
      * @param done called once, on any thread, with true if all partitions have caught up with the
      *     lowest, or false if one could not accept a change
      */
-    public static <S> void start(
-            Feature<S> feature, List<? extends Post> partitions, Consumer<Boolean> done) {
+    public static <S> void start(Feature<S> feature, List<? extends Post> partitions, Consumer<Boolean> done) {
         new Alignment<>(feature, partitions, done).alignFrom(1);
     }
 
@@ -97,11 +89,8 @@ public final class Alignment<S> {
         look(
                 target,
                 new Version<>(feature),
-                after ->
-                        look(
-                                partitions.get(0),
-                                new Changes<>(feature, after),
-                                changes -> bring(changes, target, index)));
+                after -> look(
+                        partitions.get(0), new Changes<>(feature, after), changes -> bring(changes, target, index)));
     }
 
     private record Version<S>(Feature<S> feature) implements RowLookup<S, Long> {
@@ -111,8 +100,7 @@ public final class Alignment<S> {
         }
     }
 
-    private record Changes<S>(Feature<S> feature, long after)
-            implements RowLookup<S, List<Command<S>>> {
+    private record Changes<S>(Feature<S> feature, long after) implements RowLookup<S, List<Command<S>>> {
         @Override
         public List<Command<S>> read(S committed, Moment now) {
             return feature.sharedChanges(committed, after);
@@ -124,16 +112,13 @@ public final class Alignment<S> {
             alignFrom(index + 1);
             return;
         }
-        target.submit(
-                feature,
-                changes,
-                taken -> {
-                    if (taken) {
-                        alignFrom(index + 1);
-                    } else {
-                        done.accept(false);
-                    }
-                });
+        target.submit(feature, changes, taken -> {
+            if (taken) {
+                alignFrom(index + 1);
+            } else {
+                done.accept(false);
+            }
+        });
     }
 
     private <R> void look(Post partition, RowLookup<S, R> lookup, Consumer<R> then) {

@@ -114,9 +114,7 @@ final class Archivist {
      */
     boolean leave(int rows) {
         boolean hasMoved =
-                ageing.leave(
-                        room.isTight() ? 0 : limits.hot(),
-                        room.isTight() ? Math.max(rows, TIGHT_ROWS) : rows);
+                ageing.leave(room.isTight() ? 0 : limits.hot(), room.isTight() ? Math.max(rows, TIGHT_ROWS) : rows);
         if (hasMoved) {
             whenMoved.run();
         }
@@ -132,41 +130,34 @@ final class Archivist {
     void fetch(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
         Map<String, Integer> files = new HashMap<>();
         doubts.forEach(doubt -> files.put(doubt.table(), ageing.files(doubt.table())));
-        Receiver unlessLate =
-                rows -> {
-                    // A row may meanwhile have been evicted to a file that was not searched.
-                    if (files.keySet().stream()
-                            .anyMatch(table -> ageing.leftFiles(table) > files.get(table))) {
-                        fetch(doubts, receiver, onError);
-                    } else {
-                        receiver.found(rows);
-                    }
-                };
+        Receiver unlessLate = rows -> {
+            // A row may meanwhile have been evicted to a file that was not searched.
+            if (files.keySet().stream().anyMatch(table -> ageing.leftFiles(table) > files.get(table))) {
+                fetch(doubts, receiver, onError);
+            } else {
+                receiver.found(rows);
+            }
+        };
         world.readerLoop().execute(() -> fetchThere(doubts, unlessLate, onError));
     }
 
     /** Closes the archive. */
     void close() {
         isClosed = true;
-        world.readerLoop()
-                .execute(
-                        () -> {
-                            try {
-                                archive.close();
-                            } catch (IOException e) {
-                                world.partitionLoop().execute(() -> observer.sealingFailed(e));
-                            }
-                        });
+        world.readerLoop().execute(() -> {
+            try {
+                archive.close();
+            } catch (IOException e) {
+                world.partitionLoop().execute(() -> observer.sealingFailed(e));
+            }
+        });
     }
 
-    private void fetchThere(
-            List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
+    private void fetchThere(List<PossiblyArchivedKey> doubts, Receiver receiver, Consumer<Throwable> onError) {
         try {
             Map<PossiblyArchivedKey, Optional<long[]>> rows = new HashMap<>();
             for (PossiblyArchivedKey doubt : doubts) {
-                rows.put(
-                        doubt,
-                        archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words()));
+                rows.put(doubt, archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words()));
             }
             world.partitionLoop().execute(() -> receiver.found(rows));
         } catch (IOException | RuntimeException e) {
@@ -178,12 +169,7 @@ final class Archivist {
     private void begin(RowsToSeal rows, long since) {
         try {
             SealedWriter writer = archive.writer(rows);
-            new SteppedWork(
-                            world,
-                            writer::step,
-                            () -> filesDue - 1,
-                            () -> written(writer, since),
-                            this::failed)
+            new SteppedWork(world, writer::step, () -> filesDue - 1, () -> written(writer, since), this::failed)
                     .begin();
         } catch (RuntimeException e) {
             failed(e);
@@ -208,18 +194,16 @@ final class Archivist {
 
     /** Keeps the rows in memory and schedules a retry. */
     private void failed(Exception why) {
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            isSealing = false;
-                            isResting = true;
-                            if (isClosed) {
-                                return;
-                            }
-                            observer.sealingFailed(why);
-                            world.partitionLoop().schedule(this::goOn, REST_NANOS);
-                            whenEnded.run();
-                        });
+        world.partitionLoop().execute(() -> {
+            isSealing = false;
+            isResting = true;
+            if (isClosed) {
+                return;
+            }
+            observer.sealingFailed(why);
+            world.partitionLoop().schedule(this::goOn, REST_NANOS);
+            whenEnded.run();
+        });
     }
 
     private void goOn() {

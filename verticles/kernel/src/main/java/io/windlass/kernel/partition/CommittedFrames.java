@@ -55,12 +55,7 @@ public final class CommittedFrames implements Closeable {
             if (gate.admits(header)) {
                 byte[] events = new byte[header.length() - LogFrameHeader.BYTES];
                 bytes.get(at + LogFrameHeader.BYTES, events);
-                frames.add(
-                        new Consensus.Proposal(
-                                header.firstSequence(),
-                                header.timeNanos(),
-                                header.count(),
-                                events));
+                frames.add(new Consensus.Proposal(header.firstSequence(), header.timeNanos(), header.count(), events));
             }
             at += header.length();
             index = header.index();

@@ -12,8 +12,7 @@ import java.util.List;
  * @param promises the answers that wait for it
  * @param decidedAt when it was proposed, monotonic nanoseconds
  */
-record DecidedFrame(
-        int term, Proposal events, EventCounts types, List<Promise> promises, long decidedAt) {
+record DecidedFrame(int term, Proposal events, EventCounts types, List<Promise> promises, long decidedAt) {
 
     /** Whether these committed events are this frame's. */
     boolean is(int committedTerm, Proposal committed) {

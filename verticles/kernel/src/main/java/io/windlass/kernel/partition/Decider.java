@@ -228,9 +228,7 @@ final class Decider {
         if (builder.addAll(logged.events())) {
             return Optional.of(logged);
         }
-        return builder.fitsNext()
-                ? Optional.empty()
-                : Optional.of(Outcome.answered(builder.tooLarge()));
+        return builder.fitsNext() ? Optional.empty() : Optional.of(Outcome.answered(builder.tooLarge()));
     }
 
     private <S> boolean isWritable(List<Event<S>> events) {
@@ -301,9 +299,7 @@ final class Decider {
         @Override
         public void keep() {
             lookup.read(
-                    sequence,
-                    this::found,
-                    expired -> end(expired.map(Reply::of).orElseGet(Replies::failed)));
+                    sequence, this::found, expired -> end(expired.map(Reply::of).orElseGet(Replies::failed)));
         }
 
         @Override
@@ -332,8 +328,7 @@ final class Decider {
             S state = waiting.hosted().committed();
             Event<S> first = FeatureStates.typed(waiting.hosted(), found).orElseThrow();
             Optional<Answer> mismatch = command().mismatch(state, first, moment);
-            Answer answer =
-                    mismatch.orElseGet(() -> first.settled(state, first.answer(state, moment)));
+            Answer answer = mismatch.orElseGet(() -> first.settled(state, first.answer(state, moment)));
             Reply reply = new Reply(answer, List.of(Position.of(moment)), mismatch.isEmpty());
             end();
             if (Outcomes.isPending(reply) && hasEnded(state)) {

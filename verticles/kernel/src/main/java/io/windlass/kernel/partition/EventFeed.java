@@ -37,9 +37,7 @@ public final class EventFeed {
         Consumer<Batch> safe = callbacks.safe(receiver);
         long next = Math.max(sequence + 1, lookup.oldest());
         lookup.readOn(
-                next,
-                events -> safe.accept(batch(events, isBusiness)),
-                () -> safe.accept(new Batch(List.of(), next)));
+                next, events -> safe.accept(batch(events, isBusiness)), () -> safe.accept(new Batch(List.of(), next)));
     }
 
     private Batch batch(List<EventReader.Dated> events, boolean isBusiness) {
@@ -50,21 +48,14 @@ public final class EventFeed {
         return new Batch(all, events.get(events.size() - 1).sequence());
     }
 
-    private List<EventSink.Told> told(
-            EventCodec.Found<?> found, Moment moment, boolean isBusiness) {
+    private List<EventSink.Told> told(EventCodec.Found<?> found, Moment moment, boolean isBusiness) {
         try {
             return isBusiness
                     ? found.businessEvents(moment).stream()
-                            .map(
-                                    one ->
-                                            new EventSink.Told(
-                                                    one.name(),
-                                                    moment,
-                                                    new Notice(
-                                                            one.tenant(),
-                                                            one.subjects().get(0),
-                                                            one.data(),
-                                                            Optional.empty())))
+                            .map(one -> new EventSink.Told(
+                                    one.name(),
+                                    moment,
+                                    new Notice(one.tenant(), one.subjects().get(0), one.data(), Optional.empty())))
                             .toList()
                     : found.notices(moment).stream()
                             .map(notice -> new EventSink.Told(found.name(), moment, notice))

@@ -108,39 +108,34 @@ final class EventLookup {
     void forgetBefore(long segment, Runnable then) {
         history.forgetBefore(segment);
         frozen = Optional.empty();
-        world.historyLoop()
-                .execute(
-                        () -> {
-                            try {
-                                kept.close();
-                                log.forgetBefore(segment);
-                            } catch (IOException e) {
-                                observer.logNotEnded(e);
-                            }
-                            then.run();
-                        });
+        world.historyLoop().execute(() -> {
+            try {
+                kept.close();
+                log.forgetBefore(segment);
+            } catch (IOException e) {
+                observer.logNotEnded(e);
+            }
+            then.run();
+        });
     }
 
     /** Lets further reads of a segment open its file anew. */
     void reopen(long segment) {
-        world.historyLoop()
-                .execute(
-                        () -> {
-                            try {
-                                log.reopen(segment);
-                            } catch (IOException e) {
-                                observer.requestFailed(e);
-                            }
-                        });
+        world.historyLoop().execute(() -> {
+            try {
+                log.reopen(segment);
+            } catch (IOException e) {
+                observer.requestFailed(e);
+            }
+        });
     }
 
     /** The refusal for an event whose segment was deleted; empty if it is still in the log. */
     private Optional<Answer> expired(long sequence) {
-        String detail =
-                "the event at "
-                        + new Position(partition, sequence)
-                        + " was deleted by retention: the oldest retained one is "
-                        + new Position(partition, oldest());
+        String detail = "the event at "
+                + new Position(partition, sequence)
+                + " was deleted by retention: the oldest retained one is "
+                + new Position(partition, oldest());
         return sequence < oldest()
                 ? Optional.of(new Malformed(Malformed.POSITION_EXPIRED, "", detail))
                 : Optional.empty();
@@ -155,16 +150,14 @@ final class EventLookup {
 
     /** Closes the files; nothing is read any more. */
     void close() {
-        world.historyLoop()
-                .execute(
-                        () -> {
-                            try {
-                                kept.close();
-                                log.close();
-                            } catch (IOException e) {
-                                observer.requestFailed(e);
-                            }
-                        });
+        world.historyLoop().execute(() -> {
+            try {
+                kept.close();
+                log.close();
+            } catch (IOException e) {
+                observer.requestFailed(e);
+            }
+        });
     }
 
     /**
@@ -202,7 +195,8 @@ final class EventLookup {
      */
     void readOn(long sequence, Consumer<List<EventReader.Dated>> receiver, Runnable otherwise) {
         read(
-                index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false).events(),
+                index -> events.readOn(index, sequence, Integer.MAX_VALUE, type -> false)
+                        .events(),
                 receiver,
                 away -> {
                     if (away.isPresent()) {
@@ -245,21 +239,16 @@ final class EventLookup {
             Consumer<Optional<Answer>> otherwise,
             Consumer<Throwable> onDiskError) {
         Runnable failed = () -> otherwise.accept(Optional.empty());
-        Consumer<Consumer<Exception>> attempt =
-                waits.around(
-                        onFailure -> attempt(reading, receiver, failed, onFailure),
-                        refusal -> otherwise.accept(Optional.of(refusal)));
-        Consumer<Exception> giveUp =
-                problem -> {
-                    failed.run();
-                    onDiskError.accept(problem);
-                };
-        attempt.accept(
-                problem ->
-                        damagedSegment(problem)
-                                .ifPresentOrElse(
-                                        segment -> repair(segment, () -> attempt.accept(giveUp)),
-                                        () -> giveUp.accept(problem)));
+        Consumer<Consumer<Exception>> attempt = waits.around(
+                onFailure -> attempt(reading, receiver, failed, onFailure),
+                refusal -> otherwise.accept(Optional.of(refusal)));
+        Consumer<Exception> giveUp = problem -> {
+            failed.run();
+            onDiskError.accept(problem);
+        };
+        attempt.accept(problem -> damagedSegment(problem)
+                .ifPresentOrElse(
+                        segment -> repair(segment, () -> attempt.accept(giveUp)), () -> giveUp.accept(problem)));
     }
 
     private static Optional<Long> damagedSegment(Exception problem) {
@@ -269,31 +258,25 @@ final class EventLookup {
 
     /** Goes on even if no damage was found: another caller's repair may have just ended. */
     private void repair(long segment, Runnable then) {
-        consensus.repair(
-                segment,
-                isRepaired -> {
-                    reopen(segment);
-                    then.run();
-                });
+        consensus.repair(segment, isRepaired -> {
+            reopen(segment);
+            then.run();
+        });
     }
 
     private <T> void attempt(
-            Reading<T> reading,
-            Consumer<T> receiver,
-            Runnable otherwise,
-            Consumer<Exception> onDiskError) {
+            Reading<T> reading, Consumer<T> receiver, Runnable otherwise, Consumer<Exception> onDiskError) {
         History index = index();
-        Runnable work =
-                () -> {
-                    try {
-                        T read = reading.read(index);
-                        world.partitionLoop().execute(() -> hand(read, receiver, otherwise));
-                    } catch (IOException | UncheckedIOException e) {
-                        world.partitionLoop().execute(() -> onDiskError.accept(e));
-                    } catch (RuntimeException | Error e) {
-                        world.partitionLoop().execute(() -> fail(e, otherwise));
-                    }
-                };
+        Runnable work = () -> {
+            try {
+                T read = reading.read(index);
+                world.partitionLoop().execute(() -> hand(read, receiver, otherwise));
+            } catch (IOException | UncheckedIOException e) {
+                world.partitionLoop().execute(() -> onDiskError.accept(e));
+            } catch (RuntimeException | Error e) {
+                world.partitionLoop().execute(() -> fail(e, otherwise));
+            }
+        };
         world.historyLoop().execute(work);
     }
 
@@ -350,13 +333,11 @@ final class EventLookup {
         }
 
         @Override
-        public long readOn(
-                long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
+        public long readOn(long sequence, int max, IntPredicate isSkipped, Consumer<Logged<S>> reader) {
             try {
-                EventReader.Row row =
-                        sequence < index.first()
-                                ? kept.readOn(sequence, max, isSkipped)
-                                : events.readOn(index, sequence, max, isSkipped);
+                EventReader.Row row = sequence < index.first()
+                        ? kept.readOn(sequence, max, isSkipped)
+                        : events.readOn(index, sequence, max, isSkipped);
                 row.events().forEach(found -> typed(found).ifPresent(reader));
                 return row.next();
             } catch (IOException e) {

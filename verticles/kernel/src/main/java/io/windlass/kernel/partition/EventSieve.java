@@ -9,8 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Keeps the events of a frame that {@code keeper} needs. Confined to the thread of its codec. */
-record EventSieve<S>(EventCodec codec, Hosted<S> keeper, NeededEvents<S> needed)
-        implements KeptRewrite.Sieve {
+record EventSieve<S>(EventCodec codec, Hosted<S> keeper, NeededEvents<S> needed) implements KeptRewrite.Sieve {
     @Override
     public List<KeptRewrite.Run> sift(LogReader.Frame frame) {
         List<KeptRewrite.Run> runs = new ArrayList<>();
@@ -22,11 +21,8 @@ record EventSieve<S>(EventCodec codec, Hosted<S> keeper, NeededEvents<S> needed)
             int to = source.position();
             if (sequence == end || !isNeeded(codec.read(source), sequence)) {
                 if (first < sequence) {
-                    runs.add(
-                            new KeptRewrite.Run(
-                                    first,
-                                    (int) (sequence - first),
-                                    Arrays.copyOfRange(frame.payload(), from, to)));
+                    runs.add(new KeptRewrite.Run(
+                            first, (int) (sequence - first), Arrays.copyOfRange(frame.payload(), from, to)));
                 }
                 first = sequence + 1;
                 from = source.position();

@@ -34,12 +34,9 @@ final class FeatureStates {
             byFeature.put(feature, hosted);
             published.put(feature, 0L);
         }
-        this.format =
-                features.contains(FormatFeature.ONLY)
-                        ? Optional.of(
-                                new WritableFormat(
-                                        of(FormatFeature.ONLY), features, tables.committed()))
-                        : Optional.empty();
+        this.format = features.contains(FormatFeature.ONLY)
+                ? Optional.of(new WritableFormat(of(FormatFeature.ONLY), features, tables.committed()))
+                : Optional.empty();
     }
 
     static Tables tables(List<Feature<?>> features) {
@@ -74,20 +71,14 @@ final class FeatureStates {
      */
     @SuppressWarnings("unchecked")
     static <S> Optional<Event<S>> typed(Hosted<S> hosted, EventCodec.Found<?> found) {
-        return found.hosted().equals(hosted)
-                ? Optional.of((Event<S>) found.event())
-                : Optional.empty();
+        return found.hosted().equals(hosted) ? Optional.of((Event<S>) found.event()) : Optional.empty();
     }
 
     /** Like {@link #typed}, with the event's name and moment. */
     @SuppressWarnings("unchecked")
-    static <S> Optional<LoggedEvents.Logged<S>> logged(
-            Hosted<S> hosted, EventCodec.Found<?> found, Moment moment) {
+    static <S> Optional<LoggedEvents.Logged<S>> logged(Hosted<S> hosted, EventCodec.Found<?> found, Moment moment) {
         return typed(hosted, found)
-                .map(
-                        event ->
-                                new LoggedEvents.Logged<>(
-                                        found.name(), event, (Event<S>) found.stored(), moment));
+                .map(event -> new LoggedEvents.Logged<>(found.name(), event, (Event<S>) found.stored(), moment));
     }
 
     /**
@@ -97,16 +88,12 @@ final class FeatureStates {
         List<WaitingCommand<?>> commands = new ArrayList<>();
         int[] open = new int[1];
         for (Hosted<?> hosted : all) {
-            commands.addAll(
-                    genesisOf(
-                            hosted,
-                            now,
-                            () -> {
-                                open[0]--;
-                                if (open[0] == 0) {
-                                    done.run();
-                                }
-                            }));
+            commands.addAll(genesisOf(hosted, now, () -> {
+                open[0]--;
+                if (open[0] == 0) {
+                    done.run();
+                }
+            }));
         }
         open[0] = commands.size();
         if (commands.isEmpty()) {
@@ -155,8 +142,7 @@ final class FeatureStates {
         }
     }
 
-    private static <S> List<WaitingCommand<?>> genesisOf(
-            Hosted<S> hosted, long now, Runnable done) {
+    private static <S> List<WaitingCommand<?>> genesisOf(Hosted<S> hosted, long now, Runnable done) {
         List<WaitingCommand<?>> waiting = new ArrayList<>();
         for (Command<S> command : hosted.feature().genesis(hosted.decided())) {
             waiting.add(new WaitingCommand<>(hosted, command, reply -> doneIf(reply, done), now));

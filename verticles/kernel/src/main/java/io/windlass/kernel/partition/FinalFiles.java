@@ -43,11 +43,7 @@ final class FinalFiles {
         Runnable run() throws IOException;
     }
 
-    FinalFiles(
-            PartitionPorts world,
-            String logDirectory,
-            FeatureStates hosts,
-            PartitionObserver observer) {
+    FinalFiles(PartitionPorts world, String logDirectory, FeatureStates hosts, PartitionObserver observer) {
         this.world = world;
         this.directory = logDirectory + "/final";
         this.hosts = hosts;
@@ -94,19 +90,18 @@ final class FinalFiles {
 
     private void write(FinalFile file, FinalDraft draft) {
         String lines = file.next();
-        onDisk(
-                () -> {
-                    if (!lines.isEmpty()) {
-                        draft.append(lines);
-                        return () -> goOn(file, draft);
-                    }
-                    draft.finish();
-                    removeOlder(file);
-                    return () -> {
-                        observer.finalFileMade(path(file));
-                        wrote(file.sequence());
-                    };
-                });
+        onDisk(() -> {
+            if (!lines.isEmpty()) {
+                draft.append(lines);
+                return () -> goOn(file, draft);
+            }
+            draft.finish();
+            removeOlder(file);
+            return () -> {
+                observer.finalFileMade(path(file));
+                wrote(file.sequence());
+            };
+        });
     }
 
     private void goOn(FinalFile file, FinalDraft draft) {
@@ -136,15 +131,13 @@ final class FinalFiles {
 
     private void onDisk(DiskWork work) {
         busy = true;
-        world.readerLoop()
-                .execute(
-                        () -> {
-                            try {
-                                world.partitionLoop().execute(work.run());
-                            } catch (IOException | RuntimeException e) {
-                                world.partitionLoop().execute(() -> failed(e));
-                            }
-                        });
+        world.readerLoop().execute(() -> {
+            try {
+                world.partitionLoop().execute(work.run());
+            } catch (IOException | RuntimeException e) {
+                world.partitionLoop().execute(() -> failed(e));
+            }
+        });
     }
 
     private void failed(Exception why) {

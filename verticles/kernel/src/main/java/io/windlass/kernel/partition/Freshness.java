@@ -31,24 +31,22 @@ public record Freshness(Consistency consistency, List<Position> seen) {
     public static final String HEADER = "Windlass-Position";
 
     /** The field that chooses the consistency level. */
-    public static final Field<Consistency> CONSISTENCY =
-            new Field<>(
-                    "consistency",
-                    Field.Place.QUERY,
-                    Field.Presence.OPTIONAL,
-                    FieldTypes.choice(List.of(Consistency.values()), Consistency::word),
-                    "session",
-                    FieldType.INVALID_FIELD);
+    public static final Field<Consistency> CONSISTENCY = new Field<>(
+            "consistency",
+            Field.Place.QUERY,
+            Field.Presence.OPTIONAL,
+            FieldTypes.choice(List.of(Consistency.values()), Consistency::word),
+            "session",
+            FieldType.INVALID_FIELD);
 
     /** The field with the positions that the reader has seen, separated by commas. */
-    public static final Field<List<Position>> SEEN =
-            new Field<>(
-                    "position",
-                    Field.Place.QUERY,
-                    Field.Presence.OPTIONAL,
-                    new Positions(),
-                    "3:18,4:7",
-                    FieldType.INVALID_FIELD);
+    public static final Field<List<Position>> SEEN = new Field<>(
+            "position",
+            Field.Place.QUERY,
+            Field.Presence.OPTIONAL,
+            new Positions(),
+            "3:18,4:7",
+            FieldType.INVALID_FIELD);
 
     private static final List<Field<?>> BOTH = List.of(CONSISTENCY, SEEN);
 
@@ -72,8 +70,7 @@ public record Freshness(Consistency consistency, List<Position> seen) {
      * for a read.
      */
     public static List<Field<?>> fields(Endpoint<?> endpoint) {
-        boolean isReading =
-                endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Scan<?>;
+        boolean isReading = endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Scan<?>;
         return isReading
                 ? Stream.concat(endpoint.fields().stream(), BOTH.stream()).toList()
                 : endpoint.fields();
@@ -93,7 +90,8 @@ public record Freshness(Consistency consistency, List<Position> seen) {
                 : new Freshness(
                         Consistency.SESSION,
                         consistency == Consistency.SESSION
-                                ? Stream.concat(seen.stream(), positions.stream()).toList()
+                                ? Stream.concat(seen.stream(), positions.stream())
+                                        .toList()
                                 : positions);
     }
 
@@ -131,10 +129,8 @@ public record Freshness(Consistency consistency, List<Position> seen) {
             List<Position> positions = new ArrayList<>();
             for (String one : text.split(", ?", -1)) {
                 int colon = one.indexOf(':');
-                positions.add(
-                        new Position(
-                                Integer.parseInt(one.substring(0, colon)),
-                                Long.parseLong(one.substring(colon + 1))));
+                positions.add(new Position(
+                        Integer.parseInt(one.substring(0, colon)), Long.parseLong(one.substring(colon + 1))));
             }
             return Read.good(positions);
         }

@@ -53,14 +53,12 @@ public record Headroom(String part, boolean hasLogRoom, DiskPressure disk, Fill 
         public static final String DISK = "disk";
         public static final String MEMORY = "memory";
 
-        static final Shortage DISK_FULL =
-                new Shortage(DISK, "the disk of the data directory is full: free disk space");
+        static final Shortage DISK_FULL = new Shortage(DISK, "the disk of the data directory is full: free disk space");
 
-        private static final Shortage RESERVE =
-                new Shortage(
-                        DISK,
-                        "the disk is full but for the reserve of the wallet (disk.reserve.bytes):"
-                                + " delete data or free disk space");
+        private static final Shortage RESERVE = new Shortage(
+                DISK,
+                "the disk is full but for the reserve of the wallet (disk.reserve.bytes):"
+                        + " delete data or free disk space");
     }
 
     /** The room of an empty partition on an empty disk. */

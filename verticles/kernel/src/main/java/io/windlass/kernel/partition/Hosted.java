@@ -12,7 +12,6 @@ import io.windlass.kernel.table.Tables;
  */
 record Hosted<S>(Feature<S> feature, S decided, S committed) {
     static <S> Hosted<S> of(Feature<S> feature, Tables tables) {
-        return new Hosted<>(
-                feature, feature.state(tables.decided()), feature.state(tables.committed()));
+        return new Hosted<>(feature, feature.state(tables.decided()), feature.state(tables.committed()));
     }
 }

@@ -29,11 +29,7 @@ final class InFlight {
     /**
      * @param onConfirmed called when answers that logged nothing have been given
      */
-    InFlight(
-            Consensus consensus,
-            PartitionPorts world,
-            PartitionObserver observer,
-            Runnable onConfirmed) {
+    InFlight(Consensus consensus, PartitionPorts world, PartitionObserver observer, Runnable onConfirmed) {
         this.clock = world.clock();
         this.observer = observer;
         this.unconfirmed = new Unconfirmed(consensus, world.partitionLoop(), this::confirmed);
@@ -54,8 +50,7 @@ final class InFlight {
 
     /** Whether another frame may be decided now, with {@code waiting} commands queued. */
     boolean hasRoom(Limits limits, int waiting) {
-        return unconfirmed.size() < limits.inboxCommands()
-                && limits.mayDecide(frames.size(), waiting);
+        return unconfirmed.size() < limits.inboxCommands() && limits.mayDecide(frames.size(), waiting);
     }
 
     void add(DecidedFrame frame) {
@@ -70,9 +65,7 @@ final class InFlight {
     /** Removes and returns the frame of the committed {@code events}, if it was decided here. */
     Optional<DecidedFrame> remove(int term, Proposal events) {
         ArrayDeque<DecidedFrame> from = left.isEmpty() ? frames : left;
-        return from.isEmpty() || !from.element().is(term, events)
-                ? Optional.empty()
-                : Optional.of(from.remove());
+        return from.isEmpty() || !from.element().is(term, events) ? Optional.empty() : Optional.of(from.remove());
     }
 
     /**
@@ -81,8 +74,7 @@ final class InFlight {
      */
     void promise(List<Promise> promises) {
         long behind = frames.isEmpty() ? 0 : frames.getLast().events().firstSequence();
-        Map<Boolean, List<Promise>> byNeed =
-                promises.stream().collect(Collectors.partitioningBy(Promise::needsLeader));
+        Map<Boolean, List<Promise>> byNeed = promises.stream().collect(Collectors.partitioningBy(Promise::needsLeader));
         keepBehind(behind, byNeed.get(false));
         if (!byNeed.get(true).isEmpty()) {
             long now = clock.monotonicNanos();

@@ -100,9 +100,7 @@ final class Inbox {
         }
         if (commands >= capacity || bytes >= bytesMax) {
             entry.refuse(
-                    new Unavailable(
-                            Reason.OVERLOADED,
-                            "too many requests waiting: send the same request again later"));
+                    new Unavailable(Reason.OVERLOADED, "too many requests waiting: send the same request again later"));
             return;
         }
         waiting.add(entry);

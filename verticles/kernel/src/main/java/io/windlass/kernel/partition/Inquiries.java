@@ -59,8 +59,7 @@ final class Inquiries {
      *
      * @param now supplies the position of the newest committed event
      */
-    <S> void ask(
-            Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
+    <S> void ask(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
         new Inquiry<>(hosted, question, now, callbacks.safe(onReply)).ask(Map.of());
     }
 
@@ -80,11 +79,7 @@ final class Inquiries {
         private boolean isAnswered;
         private Optional<Patience> patience = Optional.empty();
 
-        Inquiry(
-                Hosted<S> hosted,
-                Question<S> question,
-                Supplier<Moment> now,
-                Consumer<Reply> onReply) {
+        Inquiry(Hosted<S> hosted, Question<S> question, Supplier<Moment> now, Consumer<Reply> onReply) {
             this.hosted = hosted;
             this.question = question;
             this.now = now;
@@ -117,21 +112,18 @@ final class Inquiries {
         }
 
         /** Asks again with further rows. A key that no file had may be in a newer one. */
-        private void fetch(
-                List<PossiblyArchivedKey> doubts,
-                Map<PossiblyArchivedKey, Optional<long[]>> known) {
+        private void fetch(List<PossiblyArchivedKey> doubts, Map<PossiblyArchivedKey, Optional<long[]>> known) {
             int searched = files;
             files = archivist.files();
-            Archivist.Receiver again =
-                    rows -> {
-                        goOn();
-                        Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
-                        if (archivist.files() != searched) {
-                            all.values().removeIf(Optional::isEmpty);
-                        }
-                        all.putAll(rows);
-                        ask(all);
-                    };
+            Archivist.Receiver again = rows -> {
+                goOn();
+                Map<PossiblyArchivedKey, Optional<long[]>> all = new HashMap<>(known);
+                if (archivist.files() != searched) {
+                    all.values().removeIf(Optional::isEmpty);
+                }
+                all.putAll(rows);
+                ask(all);
+            };
             if (mayWait()) {
                 archivist.fetch(doubts, again, this::diskFailed);
             }
@@ -181,14 +173,9 @@ final class Inquiries {
         }
 
         private void notRead(Finding.Logged<S> logged, Optional<Answer> refused, Moment newest) {
-            Optional<Answer> answer =
-                    refused.map(
-                            refusal ->
-                                    refusal instanceof Unavailable
-                                            ? refusal
-                                            : logged.whenExpired()
-                                                    .map(Supplier::get)
-                                                    .orElse(refusal));
+            Optional<Answer> answer = refused.map(refusal -> refusal instanceof Unavailable
+                    ? refusal
+                    : logged.whenExpired().map(Supplier::get).orElse(refusal));
             reply(answer.map(told -> Reply.at(told, newest)).orElseGet(Replies::internalError));
         }
 
@@ -198,20 +185,14 @@ final class Inquiries {
         private void await(Finding.Awaited<S> awaited, Moment newest) {
             if (patience.isEmpty()) {
                 if (openWaits >= lookupsMax) {
-                    reply(
-                            Replies.unavailable(
-                                    Reason.OVERLOADED,
-                                    "too many long polls are waiting: try again later"));
+                    reply(Replies.unavailable(Reason.OVERLOADED, "too many long polls are waiting: try again later"));
                     return;
                 }
                 openWaits++;
                 patience = Optional.of(new Patience(loop, awaited.waitNanos()));
             }
             patience.get()
-                    .await(
-                            awaited.news(),
-                            () -> ask(Map.of()),
-                            () -> reply(Reply.at(awaited.otherwise(), newest)));
+                    .await(awaited.news(), () -> ask(Map.of()), () -> reply(Reply.at(awaited.otherwise(), newest)));
         }
 
         private void trace(Finding.Traced<S> traced, Moment newest) {
@@ -259,10 +240,7 @@ final class Inquiries {
         /** Acquires a lookup slot, or refuses the question and returns false. */
         private boolean mayWait() {
             if (openLookups >= lookupsMax) {
-                reply(
-                        Replies.unavailable(
-                                Reason.OVERLOADED,
-                                "too many reads of the log at a time: try again later"));
+                reply(Replies.unavailable(Reason.OVERLOADED, "too many reads of the log at a time: try again later"));
                 return false;
             }
             openLookups++;

@@ -18,19 +18,15 @@ import java.util.stream.IntStream;
 record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callbacks, Clock clock) {
     <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply, Phase phase) {
         Hosted<S> hosted = hosts.of(feature);
-        WaitingCommand<S> one =
-                new WaitingCommand<>(
-                        hosted, command, callbacks.safe(onReply), clock.monotonicNanos());
-        Optional<Answer> lasting =
-                phase == Phase.LEADING && command instanceof ReadCommand<S> read
-                        ? read.readLasting(hosted.committed())
-                        : Optional.empty();
+        WaitingCommand<S> one = new WaitingCommand<>(hosted, command, callbacks.safe(onReply), clock.monotonicNanos());
+        Optional<Answer> lasting = phase == Phase.LEADING && command instanceof ReadCommand<S> read
+                ? read.readLasting(hosted.committed())
+                : Optional.empty();
         if (lasting.isPresent()) {
             one.onReply().accept(Reply.of(lasting.get()));
             return;
         }
-        Optional<String> full =
-                room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING);
+        Optional<String> full = room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING);
         if (!(command instanceof RunCommand<S> steps)) {
             admit(one, full, phase);
             return;
@@ -47,20 +43,9 @@ record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callb
         }
     }
 
-    <S> void submit(
-            Feature<S> feature,
-            PackedCommands<S> packed,
-            int[] places,
-            Runnable onDone,
-            Phase phase) {
+    <S> void submit(Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone, Phase phase) {
         PackedRun<S> run =
-                new PackedRun<>(
-                        hosts.of(feature),
-                        packed,
-                        places,
-                        callbacks,
-                        onDone,
-                        clock.monotonicNanos());
+                new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, clock.monotonicNanos());
         admit(run, room.refusal(feature, packed), phase);
     }
 

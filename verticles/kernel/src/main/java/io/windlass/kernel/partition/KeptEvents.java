@@ -39,8 +39,7 @@ final class KeptEvents {
         return read(sequence, max, isSkipped);
     }
 
-    private EventReader.Row read(long sequence, int max, IntPredicate isSkipped)
-            throws IOException {
+    private EventReader.Row read(long sequence, int max, IntPredicate isSkipped) throws IOException {
         if (opened.isEmpty()) {
             History index = KeptFiles.load(disk, log).index();
             LogReader files = KeptFiles.reader(disk, log);

@@ -24,25 +24,11 @@ public record Limits(
         State state,
         Budget budget) {
     /** The default limits. */
-    public static final Limits DEFAULT =
-            new Limits(32_768, 8_192, 1 << 20, 2, 10_000_000_000L, State.DEFAULT);
+    public static final Limits DEFAULT = new Limits(32_768, 8_192, 1 << 20, 2, 10_000_000_000L, State.DEFAULT);
 
     /** Limits of a partition outside a memory budget. */
-    public Limits(
-            int inboxCommands,
-            int frameEvents,
-            int frameBytes,
-            int framesInFlight,
-            long waitNanos,
-            State state) {
-        this(
-                inboxCommands,
-                frameEvents,
-                frameBytes,
-                framesInFlight,
-                waitNanos,
-                state,
-                Budget.none());
+    public Limits(int inboxCommands, int frameEvents, int frameBytes, int framesInFlight, long waitNanos, State state) {
+        this(inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, Budget.none());
     }
 
     /**
@@ -53,11 +39,7 @@ public record Limits(
      * @param queuedBytes this partition's limit in that part
      * @param replicas the number of replicas that share {@code tables} at present, if that changes
      */
-    public record Budget(
-            MemoryPool tables,
-            MemoryPool commands,
-            long queuedBytes,
-            Optional<IntSupplier> replicas) {
+    public record Budget(MemoryPool tables, MemoryPool commands, long queuedBytes, Optional<IntSupplier> replicas) {
         /** The parts of a partition whose limit for tables is fixed. */
         public Budget(MemoryPool tables, MemoryPool commands, long queuedBytes) {
             this(tables, commands, queuedBytes, Optional.empty());
@@ -73,23 +55,19 @@ public record Limits(
 
     /** Returns a copy that draws from {@code other}. */
     public Limits within(Budget other) {
-        return new Limits(
-                inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, other);
+        return new Limits(inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, state, other);
     }
 
     /** Returns a copy whose tables get one of as many shares as {@code replicas} says. */
     public Limits sharing(IntSupplier replicas) {
-        return within(
-                new Budget(
-                        budget.tables, budget.commands, budget.queuedBytes, Optional.of(replicas)));
+        return within(new Budget(budget.tables, budget.commands, budget.queuedBytes, Optional.of(replicas)));
     }
 
     /** The bounds of the state with the present share of memory. Any thread. */
     public State stateNow() {
-        long bytes =
-                budget.replicas
-                        .map(count -> budget.tables.limit() / count.getAsInt())
-                        .orElse(state.tableBytes);
+        long bytes = budget.replicas
+                .map(count -> budget.tables.limit() / count.getAsInt())
+                .orElse(state.tableBytes);
         return bytes == state.tableBytes ? state : withTables(bytes).state;
     }
 
@@ -109,16 +87,8 @@ public record Limits(
     }
 
     private Limits with(long tableBytes, long keptNanos, Care care) {
-        State other =
-                new State(
-                        state.snapshotBytes,
-                        state.snapshotEvents,
-                        tableBytes,
-                        state.ids,
-                        keptNanos,
-                        care);
-        return new Limits(
-                inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, other, budget);
+        State other = new State(state.snapshotBytes, state.snapshotEvents, tableBytes, state.ids, keptNanos, care);
+        return new Limits(inboxCommands, frameEvents, frameBytes, framesInFlight, waitNanos, other, budget);
     }
 
     /** About how many bytes the waiting commands may hold: 2 KiB each on average. */
@@ -172,13 +142,7 @@ public record Limits(
      *     {@link #FOR_EVER} for a log that is never trimmed
      * @param care of its sealed segments
      */
-    public record State(
-            long snapshotBytes,
-            long snapshotEvents,
-            long tableBytes,
-            Ids ids,
-            long keptNanos,
-            Care care) {
+    public record State(long snapshotBytes, long snapshotEvents, long tableBytes, Ids ids, long keptNanos, Care care) {
         /** Unlimited retention, as used for money events. */
         public static final long FOR_EVER = Long.MAX_VALUE;
 
@@ -186,8 +150,7 @@ public record Limits(
         public static final State DEFAULT = new State(256L << 20, 2_000_000, Long.MAX_VALUE);
 
         /** Bounds of a partition that neither archives nor scrubs. */
-        public State(
-                long snapshotBytes, long snapshotEvents, long tableBytes, Ids ids, long keptNanos) {
+        public State(long snapshotBytes, long snapshotEvents, long tableBytes, Ids ids, long keptNanos) {
             this(snapshotBytes, snapshotEvents, tableBytes, ids, keptNanos, Care.NONE);
         }
 

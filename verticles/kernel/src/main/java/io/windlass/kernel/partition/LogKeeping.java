@@ -53,12 +53,7 @@ final class LogKeeping {
      * @param snapshots of the partition, on the reader's loop
      * @param log the log reader, on the reader's loop
      */
-    LogKeeping(
-            PartitionPorts world,
-            long keptNanos,
-            Snapshots snapshots,
-            LogReader log,
-            PartitionObserver observer) {
+    LogKeeping(PartitionPorts world, long keptNanos, Snapshots snapshots, LogReader log, PartitionObserver observer) {
         this.world = world;
         this.keptNanos = keptNanos;
         this.snapshots = snapshots;
@@ -111,11 +106,10 @@ final class LogKeeping {
     private Rule rule(History index) {
 
         long until = world.clock().epochNanos() - keptNanos;
-        return segment ->
-                log.read(index, History.start(segment), segment.firstSequence())
-                                .header()
-                                .timeNanos()
-                        <= until;
+        return segment -> log.read(index, History.start(segment), segment.firstSequence())
+                        .header()
+                        .timeNanos()
+                <= until;
     }
 
     private void lookThere(EventLookup lookup, History index, Rule rule) {
@@ -140,30 +134,25 @@ final class LogKeeping {
                 .toList();
     }
 
-    private void endThere(EventLookup lookup, History.Begin first, List<String> gone)
-            throws IOException {
+    private void endThere(EventLookup lookup, History.Begin first, List<String> gone) throws IOException {
         snapshots.beginWith(first.segment());
         log.forgetBefore(first.segment());
         Runnable remove = () -> remove(lookup, first, gone);
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            lookup.forgetBefore(first.segment(), remove);
-                            observer.logEnded(first.firstSequence(), 0);
-                        });
+        world.partitionLoop().execute(() -> {
+            lookup.forgetBefore(first.segment(), remove);
+            observer.logEnded(first.firstSequence(), 0);
+        });
     }
 
     /** The newest segment that a restart lets the log begin with. On the reader's loop. */
-    static long startMax(PartitionPorts world, Snapshots snapshots, LogReader log)
-            throws IOException {
+    static long startMax(PartitionPorts world, Snapshots snapshots, LogReader log) throws IOException {
         return Math.min(
                 snapshots.segmentMax(),
                 ReplicaGroup.oldestEntry(world.disk(), log.settings().directory()));
     }
 
     /** The newest segment that the log may begin with; empty if it has to keep all. */
-    private Optional<History.Begin> beginning(List<History.Begin> segments, Rule rule)
-            throws IOException {
+    private Optional<History.Begin> beginning(List<History.Begin> segments, Rule rule) throws IOException {
         long most = startMax(world, snapshots, log);
         Optional<History.Begin> first = Optional.empty();
         for (History.Begin next : segments) {
@@ -191,20 +180,16 @@ final class LogKeeping {
 
     private void removed(EventLookup lookup, History.Begin first, int segments) {
         long bytes = segments * log.settings().segmentBytes();
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            observer.logEnded(first.firstSequence(), bytes);
-                            lookLater(lookup);
-                        });
+        world.partitionLoop().execute(() -> {
+            observer.logEnded(first.firstSequence(), bytes);
+            lookLater(lookup);
+        });
     }
 
     private void failed(EventLookup lookup, Exception why) {
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            observer.logNotEnded(why);
-                            lookLater(lookup);
-                        });
+        world.partitionLoop().execute(() -> {
+            observer.logNotEnded(why);
+            lookLater(lookup);
+        });
     }
 }

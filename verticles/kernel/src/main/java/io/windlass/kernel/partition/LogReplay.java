@@ -55,27 +55,13 @@ public final class LogReplay {
     }
 
     /** A replay that begins with the newest daily snapshot up to {@code skippedNanos}, if any. */
-    public LogReplay(
-            ReadableDisk disk,
-            LogSettings log,
-            List<Feature<?>> features,
-            boolean decides,
-            long skippedNanos)
+    public LogReplay(ReadableDisk disk, LogSettings log, List<Feature<?>> features, boolean decides, long skippedNanos)
             throws IOException {
-        this(
-                disk,
-                log,
-                features,
-                decides,
-                empty -> ReplayStart.load(disk, log, empty, skippedNanos));
+        this(disk, log, features, decides, empty -> ReplayStart.load(disk, log, empty, skippedNanos));
     }
 
     private LogReplay(
-            ReadableDisk disk,
-            LogSettings log,
-            List<Feature<?>> features,
-            boolean decides,
-            Beginning beginning)
+            ReadableDisk disk, LogSettings log, List<Feature<?>> features, boolean decides, Beginning beginning)
             throws IOException {
         this.tables = FeatureStates.tables(features);
         this.hosts = new FeatureStates(features, tables);
@@ -95,15 +81,9 @@ public final class LogReplay {
     }
 
     /** A replay of a whole log that begins with its newest snapshot up to a time, if any. */
-    public static LogReplay near(
-            ReadableDisk disk, LogSettings log, List<Feature<?>> features, long timeNanos)
+    public static LogReplay near(ReadableDisk disk, LogSettings log, List<Feature<?>> features, long timeNanos)
             throws IOException {
-        return new LogReplay(
-                disk,
-                log,
-                features,
-                false,
-                empty -> ReplayStart.loadNewest(disk, log, empty, timeNanos));
+        return new LogReplay(disk, log, features, false, empty -> ReplayStart.loadNewest(disk, log, empty, timeNanos));
     }
 
     /** The index of the newest entry that had committed when the replay was made. */
@@ -162,8 +142,6 @@ public final class LogReplay {
     /** Answers {@code question} from the rows; empty if it needs more than the rows. */
     public <S> Optional<Answer> ask(Feature<S> feature, Question<S> question) {
         Finding<S> finding = question.ask(hosts.of(feature).committed(), newest);
-        return finding instanceof Finding.Found<S> found
-                ? Optional.of(found.answer())
-                : Optional.empty();
+        return finding instanceof Finding.Found<S> found ? Optional.of(found.answer()) : Optional.empty();
     }
 }

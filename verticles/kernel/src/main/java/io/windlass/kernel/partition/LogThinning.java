@@ -154,9 +154,9 @@ final class LogThinning<S> {
         void plan() throws IOException {
             long most = LogKeeping.startMax(world, parts.snapshots, parts.log);
             long began = world.clock().monotonicNanos();
-            NeededEvents<S> needed = keeper.feature().neededEvents().orElseThrow().in(cut);
-            Optional<Thinning.Step> step =
-                    thinning.plan(segments, needed, new Thinning.Bounds(most, lacked, mayKeep));
+            NeededEvents<S> needed =
+                    keeper.feature().neededEvents().orElseThrow().in(cut);
+            Optional<Thinning.Step> step = thinning.plan(segments, needed, new Thinning.Bounds(most, lacked, mayKeep));
             pass = rows.pass(cut, needed);
             surveyNanos = world.clock().monotonicNanos() - began;
             blockedBytes = step.map(Thinning.Step::blockedBytes).orElse(Long.MAX_VALUE);
@@ -173,17 +173,11 @@ final class LogThinning<S> {
 
         private void rewrite(Thinning.Rewrite rewrite) {
             open = Optional.of(rewrite);
-            Work install =
-                    () -> {
-                        closeRewrite();
-                        change(rewrite.result());
-                    };
-            new SteppedWork(
-                            world,
-                            () -> !isClosed && rewrite.step(),
-                            () -> 1,
-                            () -> attempt(install),
-                            this::failed)
+            Work install = () -> {
+                closeRewrite();
+                change(rewrite.result());
+            };
+            new SteppedWork(world, () -> !isClosed && rewrite.step(), () -> 1, () -> attempt(install), this::failed)
                     .begin();
         }
 
@@ -192,33 +186,23 @@ final class LogThinning<S> {
             thinning.save(kept);
             List<String> strays = thinning.strays(kept);
             if (strays.isEmpty()) {
-                new SteppedWork(
-                                world,
-                                () -> !isClosed && pass.step(),
-                                () -> 1,
-                                () -> end(false),
-                                this::failed)
-                        .begin();
+                new SteppedWork(world, () -> !isClosed && pass.step(), () -> 1, () -> end(false), this::failed).begin();
                 return;
             }
             History.Begin first = kept.logStart();
             parts.snapshots.beginWith(first.segment());
             parts.log.forgetBefore(first.segment());
-            world.partitionLoop()
-                    .execute(
-                            () -> {
-                                lookup.forgetBefore(
-                                        first.segment(), () -> tidy(strays.iterator(), kept));
-                                observer.logEnded(lookup.oldest(), 0);
-                            });
+            world.partitionLoop().execute(() -> {
+                lookup.forgetBefore(first.segment(), () -> tidy(strays.iterator(), kept));
+                observer.logEnded(lookup.oldest(), 0);
+            });
         }
 
         private void tidy(Iterator<String> strays, KeptFiles kept) {
-            SteppedWork.Step next =
-                    () -> {
-                        freedBytes += isClosed ? 0 : thinning.tidy(strays.next(), kept);
-                        return !isClosed && strays.hasNext();
-                    };
+            SteppedWork.Step next = () -> {
+                freedBytes += isClosed ? 0 : thinning.tidy(strays.next(), kept);
+                return !isClosed && strays.hasNext();
+            };
             new SteppedWork(world, next, () -> 0, () -> end(true), this::failed).begin();
         }
 
@@ -240,22 +224,19 @@ final class LogThinning<S> {
         }
 
         private void end(boolean hasChanged) {
-            world.partitionLoop()
-                    .execute(
-                            () -> {
-                                cut.release();
-                                isLooking = false;
-                                isSettled = isAtRest;
-                                restsUntil =
-                                        world.clock().monotonicNanos() + surveyNanos * REST_FACTOR;
-                                if (blockedBytes > 0 && !isClosed) {
-                                    parts.checkpoint.accept(blockedBytes);
-                                }
-                                if (hasChanged) {
-                                    observer.logEnded(lookup.oldest(), freedBytes);
-                                    look();
-                                }
-                            });
+            world.partitionLoop().execute(() -> {
+                cut.release();
+                isLooking = false;
+                isSettled = isAtRest;
+                restsUntil = world.clock().monotonicNanos() + surveyNanos * REST_FACTOR;
+                if (blockedBytes > 0 && !isClosed) {
+                    parts.checkpoint.accept(blockedBytes);
+                }
+                if (hasChanged) {
+                    observer.logEnded(lookup.oldest(), freedBytes);
+                    look();
+                }
+            });
         }
     }
 }

@@ -53,9 +53,7 @@ final class Outcomes {
 
     /** Gives the answer to a command, or keeps it back until there is an outcome. */
     <S> void answer(WaitingCommand<S> waiting, Reply reply) {
-        if (isPending(reply)
-                && waiting.command() instanceof LastingCommand<S> command
-                && command.isAwaited()) {
+        if (isPending(reply) && waiting.command() instanceof LastingCommand<S> command && command.isAwaited()) {
             open.computeIfAbsent(command.outcomeKey(), key -> new ArrayList<>())
                     .add(new Open(waiting.onReply(), reply, waiting.since()));
         } else {
@@ -82,8 +80,7 @@ final class Outcomes {
 
     /** Whether {@code reply} says that the command is still pending. */
     static boolean isPending(Reply reply) {
-        return reply.answer() instanceof Answer.Accepted accepted
-                && accepted.success() == Answer.Success.PENDING;
+        return reply.answer() instanceof Answer.Accepted accepted && accepted.success() == Answer.Success.PENDING;
     }
 
     /**
@@ -123,7 +120,8 @@ final class Outcomes {
     }
 
     private void giveUp(Predicate<PackedRun<?>.Stretch> isLate, Optional<Reply> reply) {
-        List<PackedRun<?>.Stretch> late = stretches.values().stream().filter(isLate).toList();
+        List<PackedRun<?>.Stretch> late =
+                stretches.values().stream().filter(isLate).toList();
         late.forEach(stretch -> stretches.remove(stretch.first()));
         recent = null;
         late.forEach(stretch -> stretch.giveUp(reply));
@@ -207,9 +205,7 @@ final class Outcomes {
 
         @Override
         public void keep() {
-            writers.forEach(
-                    (receiver, writer) ->
-                            departures.add(new OutgoingRun(receiver, writer.finish())));
+            writers.forEach((receiver, writer) -> departures.add(new OutgoingRun(receiver, writer.finish())));
             ends.forEach(end -> end.tell(Outcomes.this));
         }
 

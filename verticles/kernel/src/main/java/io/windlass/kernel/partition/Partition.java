@@ -90,15 +90,14 @@ public final class Partition implements Consensus.Listener {
         this.replay = new Replay(number, codec, tables);
         this.upkeep = new Upkeep(world, limits, reader, tables, hosts, consensus, observer);
         Archivist archivist = upkeep.archivist();
-        this.inquiries =
-                new Inquiries(
-                        world.partitionLoop(),
-                        lookup,
-                        tables.ageing().committed(),
-                        archivist,
-                        limits.lookups(),
-                        this::giveUp,
-                        callbacks);
+        this.inquiries = new Inquiries(
+                world.partitionLoop(),
+                lookup,
+                tables.ageing().committed(),
+                archivist,
+                limits.lookups(),
+                this::giveUp,
+                callbacks);
         this.inbox = new Inbox(limits);
         this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock());
         int bytes = reader.settings().eventBytesMax();
@@ -129,23 +128,21 @@ public final class Partition implements Consensus.Listener {
      * @param places the indexes of those that this partition decides, at least one
      * @param onDone called when each of them has its result
      */
-    public <S> void submit(
-            Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone) {
+    public <S> void submit(Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone) {
         intake.submit(feature, packed, places, onDone, phaseForCommands());
     }
 
     /** Decides queued commands while more frames may be in flight. */
     public void tick() {
-        guarded(
-                () -> {
-                    while (phase == Phase.LEADING
-                            && upkeep.hasRoom(fetching)
-                            && !inbox.isEmpty()
-                            && decider.hasRoom()
-                            && inFlight.hasRoom(limits, inbox.commands())) {
-                        decideFrame();
-                    }
-                });
+        guarded(() -> {
+            while (phase == Phase.LEADING
+                    && upkeep.hasRoom(fetching)
+                    && !inbox.isEmpty()
+                    && decider.hasRoom()
+                    && inFlight.hasRoom(limits, inbox.commands())) {
+                decideFrame();
+            }
+        });
         leaveIfIdle();
     }
 
@@ -206,15 +203,13 @@ public final class Partition implements Consensus.Listener {
     /** Refuses new commands, waits for those in flight, then stops consensus. */
     public void stop(Runnable done) {
         inbox.clear(Reason.NO_LEADER, "the node is stopping");
-        whenIdle =
-                Optional.of(
-                        () -> {
-                            phase = Phase.STOPPED;
-                            consensus.stop();
-                            upkeep.close();
-                            lookup.close();
-                            done.run();
-                        });
+        whenIdle = Optional.of(() -> {
+            phase = Phase.STOPPED;
+            consensus.stop();
+            upkeep.close();
+            lookup.close();
+            done.run();
+        });
         leaveIfIdle();
     }
 
@@ -250,14 +245,13 @@ public final class Partition implements Consensus.Listener {
         if (phase == Phase.STOPPED) {
             return;
         }
-        guarded(
-                () -> {
-                    phase = Phase.LEADING;
-                    term = newTerm;
-                    decided = committed;
-                    inbox.elsewhere(false);
-                    inbox.addFirst(hosts.genesis(world.clock().monotonicNanos(), observer::ready));
-                });
+        guarded(() -> {
+            phase = Phase.LEADING;
+            term = newTerm;
+            decided = committed;
+            inbox.elsewhere(false);
+            inbox.addFirst(hosts.genesis(world.clock().monotonicNanos(), observer::ready));
+        });
         tick();
     }
 

@@ -68,12 +68,7 @@ interface Promise {
         }
 
         /** An answer that {@link Event#settled} completes after the commit. */
-        record Settled<S>(
-                Outcomes outcomes,
-                WaitingCommand<S> waiting,
-                Event<S> event,
-                Answer answer,
-                Moment moment)
+        record Settled<S>(Outcomes outcomes, WaitingCommand<S> waiting, Event<S> event, Answer answer, Moment moment)
                 implements Ready {
             @Override
             public Consumer<Reply> onReply() {

@@ -73,9 +73,7 @@ final class RecentFrames {
             for (; holds(next) && found.size() < max; next++) {
                 source.position(offsets[(int) (next - events.firstSequence())]);
                 if (!isSkipped.test(codec.nextType(source))) {
-                    found.add(
-                            new EventReader.Dated(
-                                    codec.readShown(source), next, events.timeNanos()));
+                    found.add(new EventReader.Dated(codec.readShown(source), next, events.timeNanos()));
                 }
             }
             return new EventReader.Row(found, next);

@@ -78,8 +78,7 @@ public final class Redecision {
     }
 
     /** Returns the number of events that the command has led to. */
-    private <S> int decide(
-            EventCodec.Found<S> found, List<EventCodec.Found<?>> behind, Moment moment) {
+    private <S> int decide(EventCodec.Found<S> found, List<EventCodec.Found<?>> behind, Moment moment) {
         commands++;
         try {
             S state = found.hosted().decided();
@@ -97,8 +96,7 @@ public final class Redecision {
         }
     }
 
-    private static <S> Optional<String> difference(
-            Outcome<S> outcome, List<EventCodec.Found<?>> logged) {
+    private static <S> Optional<String> difference(Outcome<S> outcome, List<EventCodec.Found<?>> logged) {
         if (outcome instanceof Outcome.Logged<S> again) {
             return matching(again, logged) > 0
                     ? Optional.empty()

@@ -15,27 +15,22 @@ public final class Replies {
     static Reply leaderChanged() {
         return unavailable(
                 Reason.LEADER_CHANGED,
-                "the leader changed before the command was committed:"
-                        + " send the same request again");
+                "the leader changed before the command was committed:" + " send the same request again");
     }
 
     /** A bug kept a request from being served, and nothing was written. */
     static Reply internalError() {
-        return unavailable(
-                Reason.INTERNAL_ERROR,
-                "internal error, see the log of the node; nothing was executed");
+        return unavailable(Reason.INTERNAL_ERROR, "internal error, see the log of the node; nothing was executed");
     }
 
     /** A command was decided, and a bug keeps its answer from being made. */
     static Reply failed() {
         return unavailable(
                 Reason.FAILED,
-                "internal error, see the log of the node: retry with"
-                        + " the same id to learn the outcome");
+                "internal error, see the log of the node: retry with" + " the same id to learn the outcome");
     }
 
     static Reply outcomeUnknown() {
-        return unavailable(
-                Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id");
+        return unavailable(Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id");
     }
 }

@@ -15,9 +15,7 @@ import java.util.function.Consumer;
  */
 public interface RunService extends SharedTable.Source {
     /** The reply to a question that was not asked because others wait for the partition. */
-    Reply LATER =
-            Replies.unavailable(
-                    Reason.OVERLOADED, "the partition is busy with other requests: try again");
+    Reply LATER = Replies.unavailable(Reason.OVERLOADED, "the partition is busy with other requests: try again");
 
     /**
      * Submits the successfully parsed commands, each with its own outcome.
@@ -25,10 +23,7 @@ public interface RunService extends SharedTable.Source {
      * @param onReplies called exactly once, on the loop that made the call, with a reply for each
      *     in their order
      */
-    <S> void submitAll(
-            Feature<S> feature,
-            List<Read<Verb.Intent<S>>> intents,
-            Consumer<List<Reply>> onReplies);
+    <S> void submitAll(Feature<S> feature, List<Read<Verb.Intent<S>>> intents, Consumer<List<Reply>> onReplies);
 
     /**
      * Answers questions from rows that satisfy {@code freshness}. A slow run is answered in parts:
@@ -48,11 +43,7 @@ public interface RunService extends SharedTable.Source {
      *
      * @param onReply called exactly once, on the loop that made the call
      */
-    <S> void gather(
-            Feature<S> feature,
-            Verb.Gathering<S> gathering,
-            Freshness freshness,
-            Consumer<Reply> onReply);
+    <S> void gather(Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply);
 
     /**
      * Runs a plan.

@@ -118,7 +118,8 @@ final class SegmentCare {
             index.begins().forEach(begin -> begins.put(begin.segment(), begin));
             if (!begins.isEmpty() && (scrubs || archives || !damaged.isEmpty())) {
                 damaged.removeIf(segment -> segment < begins.firstKey());
-                left = SealedSegment.list(world.disk(), log, begins.lastKey() - 1).iterator();
+                left = SealedSegment.list(world.disk(), log, begins.lastKey() - 1)
+                        .iterator();
             }
             next();
         }
@@ -146,8 +147,7 @@ final class SegmentCare {
 
         private void end(int damagedCount) {
             observer.segmentsChecked(damagedCount);
-            nextRoundNanos =
-                    world.clock().monotonicNanos() + Math.min(PAUSE_NANOS, limits.scrubNanos());
+            nextRoundNanos = world.clock().monotonicNanos() + Math.min(PAUSE_NANOS, limits.scrubNanos());
         }
 
         /** Judges by the first event after the segment. After a young segment all are young. */
@@ -157,10 +157,9 @@ final class SegmentCare {
             }
             History.Begin after = begins.higherEntry(segment.first()).getValue();
             try (LogReader reader = new LogReader(world.disk(), log)) {
-                long time =
-                        reader.read(index, History.start(after), after.firstSequence())
-                                .header()
-                                .timeNanos();
+                long time = reader.read(index, History.start(after), after.firstSequence())
+                        .header()
+                        .timeNanos();
                 archives = world.clock().epochNanos() - time >= limits.archiveNanos();
                 return archives;
             } catch (DamagedLogException inTheNextSegment) {
@@ -174,14 +173,8 @@ final class SegmentCare {
         private void archive(SealedSegment segment) throws IOException {
             SealedSegment archived = segment.archived();
             SegmentScan copy = SegmentScan.copying(world.disk(), log, segment, archived);
-            Optional.ofNullable(begins.get(current))
-                    .ifPresent(begin -> copy.indexFrom(begin.firstSequence()));
-            scan(
-                    copy,
-                    () ->
-                            scan(
-                                    new SegmentScan(world.disk(), log, archived),
-                                    () -> remove(segment)));
+            Optional.ofNullable(begins.get(current)).ifPresent(begin -> copy.indexFrom(begin.firstSequence()));
+            scan(copy, () -> scan(new SegmentScan(world.disk(), log, archived), () -> remove(segment)));
         }
 
         private void remove(SealedSegment plain) throws IOException {
@@ -219,11 +212,7 @@ final class SegmentCare {
                 LOG.error("partition {} has a damaged log: {}", log.partition(), found.damage());
             }
             world.partitionLoop()
-                    .execute(
-                            () ->
-                                    consensus.repair(
-                                            current,
-                                            isDone -> later(isDone ? this::sound : this::next, 0)));
+                    .execute(() -> consensus.repair(current, isDone -> later(isDone ? this::sound : this::next, 0)));
         }
 
         void later(Work work, long nanos) {
@@ -239,10 +228,7 @@ final class SegmentCare {
             } catch (IOException e) {
                 closeScan();
                 archives = false;
-                LOG.warn(
-                        "partition {} could not check or archive a segment: {}",
-                        log.partition(),
-                        e.toString());
+                LOG.warn("partition {} could not check or archive a segment: {}", log.partition(), e.toString());
                 later(this::next, 0);
             }
         }

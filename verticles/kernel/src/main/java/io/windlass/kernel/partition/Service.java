@@ -31,20 +31,14 @@ public interface Service extends Published {
      *     request in the order of the requests
      */
     <S> void callAll(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies);
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies);
 
     /**
      * Like {@link #callAll}. Returns false if the commands wait for other steps first, so that
      * those of a later call could overtake them.
      */
     default <S> boolean callAllAtOnce(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies) {
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         callAll(feature, verb, requests, onReplies);
         return true;
     }
@@ -72,10 +66,7 @@ public interface Service extends Published {
      *     before {@link Watch#next}
      */
     default <S> Watch watch(
-            Feature<S> feature,
-            Verb.Watching<S> watching,
-            Request request,
-            Consumer<List<Document>> onNews) {
+            Feature<S> feature, Verb.Watching<S> watching, Request request, Consumer<List<Document>> onNews) {
         throw new Invariant("nothing can be watched here");
     }
 

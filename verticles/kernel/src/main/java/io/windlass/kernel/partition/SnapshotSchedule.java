@@ -58,11 +58,7 @@ final class SnapshotSchedule {
         Snapshots.Subject subject();
     }
 
-    SnapshotSchedule(
-            PartitionPorts world,
-            Limits.State limits,
-            Snapshots snapshots,
-            PartitionObserver observer) {
+    SnapshotSchedule(PartitionPorts world, Limits.State limits, Snapshots snapshots, PartitionObserver observer) {
         this.world = world;
         this.limits = limits;
         this.snapshots = snapshots;
@@ -70,21 +66,15 @@ final class SnapshotSchedule {
     }
 
     /** Fills empty tables from the newest valid snapshot; they are not to be touched meanwhile. */
-    void restore(
-            IncomingState incoming,
-            Tables tables,
-            Consumer<Optional<Loaded>> then,
-            Consumer<Throwable> onError) {
-        world.readerLoop()
-                .execute(
-                        () -> {
-                            try {
-                                incoming.install();
-                                restoreThere(tables, then);
-                            } catch (IOException | RuntimeException e) {
-                                world.partitionLoop().execute(() -> onError.accept(e));
-                            }
-                        });
+    void restore(IncomingState incoming, Tables tables, Consumer<Optional<Loaded>> then, Consumer<Throwable> onError) {
+        world.readerLoop().execute(() -> {
+            try {
+                incoming.install();
+                restoreThere(tables, then);
+            } catch (IOException | RuntimeException e) {
+                world.partitionLoop().execute(() -> onError.accept(e));
+            }
+        });
     }
 
     /** Counts the bytes, events and frames committed since the last snapshot. */
@@ -97,10 +87,7 @@ final class SnapshotSchedule {
     /** Makes a snapshot if it is time and none is being made. */
     void makeIfDue(Source source) {
         long framesMax = Math.max(FRAMES_MIN, limits.snapshotEvents() / EVENTS_PER_FRAME);
-        boolean isTime =
-                bytes >= limits.snapshotBytes()
-                        || events >= limits.snapshotEvents()
-                        || frames >= framesMax;
+        boolean isTime = bytes >= limits.snapshotBytes() || events >= limits.snapshotEvents() || frames >= framesMax;
         if (!isTime || bytes < growth(newestBytes)) {
             return;
         }
@@ -155,12 +142,10 @@ final class SnapshotSchedule {
         long since = world.clock().monotonicNanos();
         Optional<Loaded> loaded = snapshots.load(tables, this::warn);
         long nanos = world.clock().monotonicNanos() - since;
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            loaded.ifPresent(found -> restored(found, nanos));
-                            then.accept(loaded);
-                        });
+        world.partitionLoop().execute(() -> {
+            loaded.ifPresent(found -> restored(found, nanos));
+            then.accept(loaded);
+        });
     }
 
     private void restored(Loaded found, long nanos) {
@@ -177,25 +162,21 @@ final class SnapshotSchedule {
     private void written(SnapshotWriter writer, Snapshots.Subject subject, long since) {
         long nanos = world.clock().monotonicNanos() - since;
         long size = writer.bytes();
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            busy = false;
-                            subject.cut().release();
-                            newestBytes = size;
-                            newestSequence = writer.sequence();
-                            newestSegment = subject.place().segment();
-                            observer.snapshotMade(writer.sequence(), size, nanos);
-                        });
+        world.partitionLoop().execute(() -> {
+            busy = false;
+            subject.cut().release();
+            newestBytes = size;
+            newestSequence = writer.sequence();
+            newestSegment = subject.place().segment();
+            observer.snapshotMade(writer.sequence(), size, nanos);
+        });
     }
 
     private void failed(SnapshotWriter writer, Exception why) {
         warn(writer.sequence(), why);
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            busy = false;
-                            retriesAtNanos = world.clock().monotonicNanos() + RETRY_NANOS;
-                        });
+        world.partitionLoop().execute(() -> {
+            busy = false;
+            retriesAtNanos = world.clock().monotonicNanos() + RETRY_NANOS;
+        });
     }
 }

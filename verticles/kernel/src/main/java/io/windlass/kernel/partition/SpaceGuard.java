@@ -60,8 +60,7 @@ final class SpaceGuard {
         observer.memory(tableBytes);
         tables.count(observer::rows);
         shares.measured(lastingBytes);
-        Headroom.Fill fill =
-                isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
+        Headroom.Fill fill = isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
         note(headroom.hasLogRoom(), headroom.disk(), fill);
     }
 
@@ -113,17 +112,9 @@ final class SpaceGuard {
      */
     Optional<String> refusal(WaitingCommand<?> one, boolean hasRows) {
         Command<?> command = one.command();
-        Optional<String> why =
-                refusal(
-                        one.hosted().feature().priority(),
-                        command.isOpening(),
-                        command::chargedTenant);
+        Optional<String> why = refusal(one.hosted().feature().priority(), command.isOpening(), command::chargedTenant);
         return why.filter(
-                any ->
-                        !headroom.hasLogRoom()
-                                || !(hasRows
-                                        ? one.isFreeing(hasReserve(command))
-                                        : command.isFreeing()));
+                any -> !headroom.hasLogRoom() || !(hasRows ? one.isFreeing(hasReserve(command)) : command.isFreeing()));
     }
 
     /**
@@ -148,10 +139,8 @@ final class SpaceGuard {
     }
 
     /** A tenant beyond its share still moves money, and finishes the payments it has begun. */
-    private Optional<String> refusal(
-            Priority priority, boolean isOpening, Supplier<OptionalInt> tenant) {
-        Optional<String> why =
-                headroom.shortage(priority, isOpening).map(Headroom.Shortage::detail);
+    private Optional<String> refusal(Priority priority, boolean isOpening, Supplier<OptionalInt> tenant) {
+        Optional<String> why = headroom.shortage(priority, isOpening).map(Headroom.Shortage::detail);
         if (why.isPresent() || !shares.exist() || !(isOpening || priority == Priority.NORMAL)) {
             return why;
         }

@@ -38,12 +38,7 @@ final class SteppedWork {
      * @param done run on the reader's loop after the last step
      * @param failed receives a step's exception on the reader's loop, which ends the task
      */
-    SteppedWork(
-            PartitionPorts world,
-            Step step,
-            IntSupplier waiting,
-            Runnable done,
-            Consumer<Exception> failed) {
+    SteppedWork(PartitionPorts world, Step step, IntSupplier waiting, Runnable done, Consumer<Exception> failed) {
         this.world = world;
         this.step = step;
         this.waiting = waiting;

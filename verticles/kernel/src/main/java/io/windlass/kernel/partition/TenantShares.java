@@ -89,21 +89,18 @@ final class TenantShares {
         Map<Integer, Long> bytes = new TreeMap<>();
         Runnable report = () -> charge(bytes);
         try {
-            tables.types()
-                    .forEach(type -> type.charge(cut, (t, n) -> bytes.merge(t, n, Long::sum)));
+            tables.types().forEach(type -> type.charge(cut, (t, n) -> bytes.merge(t, n, Long::sum)));
         } catch (RuntimeException bug) {
             report = () -> observer.requestFailed(bug);
         }
         long ended = world.clock().monotonicNanos();
         Runnable then = report;
-        world.partitionLoop()
-                .execute(
-                        () -> {
-                            cut.release();
-                            isCounting = false;
-                            restsUntil = ended + (ended - began) * REST_FACTOR;
-                            then.run();
-                        });
+        world.partitionLoop().execute(() -> {
+            cut.release();
+            isCounting = false;
+            restsUntil = ended + (ended - began) * REST_FACTOR;
+            then.run();
+        });
     }
 
     private void charge(Map<Integer, Long> bytes) {

@@ -58,36 +58,24 @@ final class Upkeep {
         this.shares = new TenantShares(world, tables, all, observer);
         this.room = new SpaceGuard(all, shares, observer);
         String directory = reader.settings().directory();
-        Archive archive = new Archive(world.disk(), directory, () -> all.stateNow().filterBytes());
-        this.archivist =
-                new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
+        Archive archive =
+                new Archive(world.disk(), directory, () -> all.stateNow().filterBytes());
+        this.archivist = new Archivist(world, limits.ids(), room, archive, tables.ageing(), observer);
         Snapshots snapshots = new Snapshots(world.disk(), reader, archive);
         this.schedule = new SnapshotSchedule(world, limits, snapshots, observer);
         this.keeping = new LogKeeping(world, limits.keptNanos(), snapshots, reader, observer);
-        var parts =
-                new LogThinning.Parts(
-                        tables, hosts, consensus, snapshots, archive, reader, this::checkpoint);
-        this.thinning =
-                hosts.keeper()
-                        .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)
-                        .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
+        var parts = new LogThinning.Parts(tables, hosts, consensus, snapshots, archive, reader, this::checkpoint);
+        this.thinning = hosts.keeper()
+                .filter(keeper -> limits.keptNanos() != Limits.State.FOR_EVER)
+                .map(keeper -> new LogThinning<>(world, parts, keeper, observer));
         this.incoming = new IncomingState(world.disk(), reader.settings());
         this.care = new SegmentCare(world, limits.care(), reader.settings(), consensus, observer);
-        this.scrub =
-                thinning.filter(any -> limits.care().scrubs())
-                        .map(
-                                any ->
-                                        new KeptScrub(
-                                                world,
-                                                reader.settings(),
-                                                limits.care().scrubNanos(),
-                                                consensus,
-                                                observer::keptChecked));
-        this.daily =
-                limits.care().archives()
-                        ? Optional.of(
-                                new SnapshotSchedule(world, limits, snapshots.daily(), observer))
-                        : Optional.empty();
+        this.scrub = thinning.filter(any -> limits.care().scrubs())
+                .map(any -> new KeptScrub(
+                        world, reader.settings(), limits.care().scrubNanos(), consensus, observer::keptChecked));
+        this.daily = limits.care().archives()
+                ? Optional.of(new SnapshotSchedule(world, limits, snapshots.daily(), observer))
+                : Optional.empty();
         this.finalFiles = new FinalFiles(world, directory, hosts, observer);
     }
 
@@ -113,10 +101,7 @@ final class Upkeep {
         schedule.committed(frame);
         archivist.makeFiles(frame.timeNanos());
         unmeasuredBytes += frame.bytes().length;
-        if (!isBusy
-                || unmeasuredBytes >= UNMEASURED_BYTES_MAX
-                || room.isTight()
-                || shares.exist()) {
+        if (!isBusy || unmeasuredBytes >= UNMEASURED_BYTES_MAX || room.isTight() || shares.exist()) {
             measure();
         }
         compare(frame);
@@ -195,11 +180,7 @@ final class Upkeep {
     void closeDay(Moment committed, FrameLocation newest, EventLookup lookup, long nextNanos) {
         boolean isNewDay = nextNanos / DAY_NANOS > committed.timeNanos() / DAY_NANOS;
         if (isNewDay && committed.sequence() > 0 && daily.isPresent()) {
-            daily.get()
-                    .make(
-                            () ->
-                                    new Snapshots.Subject(
-                                            tables.cut(), committed, newest, lookup.segments()));
+            daily.get().make(() -> new Snapshots.Subject(tables.cut(), committed, newest, lookup.segments()));
         }
     }
 

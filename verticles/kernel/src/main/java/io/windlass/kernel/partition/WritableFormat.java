@@ -36,12 +36,14 @@ final class WritableFormat {
 
     WritableFormat(Hosted<Formats> formats, List<Feature<?>> features, TableSource committed) {
         this.formats = formats;
-        this.features = features.stream().map(one -> FeatureRows.of(one, committed)).toList();
+        this.features =
+                features.stream().map(one -> FeatureRows.of(one, committed)).toList();
     }
 
     /** The format for the next frame. */
     int next(PartitionObserver node) {
-        return Math.max(Math.max(reported, node.clusterFormat()), formats.decided().inUse());
+        return Math.max(
+                Math.max(reported, node.clusterFormat()), formats.decided().inUse());
     }
 
     /** Reports to the node what the committed rows show; call it after each commit. */

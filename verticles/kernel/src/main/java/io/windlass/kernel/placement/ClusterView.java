@@ -29,15 +29,11 @@ public final class ClusterView {
     ClusterView(Placement placement, SortedMap<String, NodeReport> reports) {
         this.placement = placement;
         this.reports = Collections.unmodifiableSortedMap(reports);
-        reports.forEach(
-                (node, report) ->
-                        report.leads()
-                                .forEach(
-                                        (partition, lead) -> {
-                                            if (lead.term() > term(partition)) {
-                                                leaders.put(partition, node);
-                                            }
-                                        }));
+        reports.forEach((node, report) -> report.leads().forEach((partition, lead) -> {
+            if (lead.term() > term(partition)) {
+                leaders.put(partition, node);
+            }
+        }));
     }
 
     public Placement placement() {
@@ -76,12 +72,13 @@ public final class ClusterView {
 
     /** The nodes with a voting replica, the leader first; without a leader, the assigned ones. */
     public List<String> replicas(int partition) {
-        List<String> voters =
-                lead(partition)
-                        .map(Lead::voters)
-                        .or(() -> placement.of(partition).map(Assignment::nodes))
-                        .orElse(List.of());
-        return Stream.concat(leader(partition).stream(), voters.stream()).distinct().toList();
+        List<String> voters = lead(partition)
+                .map(Lead::voters)
+                .or(() -> placement.of(partition).map(Assignment::nodes))
+                .orElse(List.of());
+        return Stream.concat(leader(partition).stream(), voters.stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the leader of the placement's group has reported this very placement. */
@@ -121,13 +118,7 @@ public final class ClusterView {
             while (from.hasNext() || to.hasNext()) {
                 Optional<String> receiver = next(to);
                 OptionalInt percent = percent(partition, receiver);
-                moves.add(
-                        new Move(
-                                partition,
-                                next(from),
-                                receiver,
-                                percent,
-                                isSwitchedOff(partition)));
+                moves.add(new Move(partition, next(from), receiver, percent, isSwitchedOff(partition)));
             }
         }
         return moves;
@@ -136,12 +127,10 @@ public final class ClusterView {
     /** The number of partitions with fewer voters that are up than they should have. */
     public long underReplicated() {
         return placement.partitions().entrySet().stream()
-                .filter(
-                        one ->
-                                replicas(one.getKey()).stream().filter(this::isUp).count()
-                                        < Math.max(
-                                                placement.replicas(),
-                                                one.getValue().target().size()))
+                .filter(one -> replicas(one.getKey()).stream()
+                                .filter(this::isUp)
+                                .count()
+                        < Math.max(placement.replicas(), one.getValue().target().size()))
                 .count();
     }
 
@@ -152,38 +141,34 @@ public final class ClusterView {
      */
     List<String> keepers(int partition, Assignment place) {
         List<String> voters = replicas(partition);
-        boolean isFilling =
-                place.nodes().stream()
-                        .filter(this::isUp)
-                        .anyMatch(node -> !reports.get(node).isWhole(partition));
+        boolean isFilling = place.nodes().stream()
+                .filter(this::isUp)
+                .anyMatch(node -> !reports.get(node).isWhole(partition));
         return isFilling && voters.stream().allMatch(this::isUp)
-                ? Stream.concat(place.nodes().stream(), voters.stream()).distinct().toList()
+                ? Stream.concat(place.nodes().stream(), voters.stream())
+                        .distinct()
+                        .toList()
                 : place.nodes();
     }
 
     /** The nodes that are up and have files of a partition. */
     Stream<String> holders(int partition) {
-        return reports.keySet().stream()
-                .filter(node -> reports.get(node).held().contains(partition));
+        return reports.keySet().stream().filter(node -> reports.get(node).held().contains(partition));
     }
 
     /** Puts the node of the step that is under way first. */
-    private static List<String> difference(
-            List<String> some, List<String> others, Assignment place) {
+    private static List<String> difference(List<String> some, List<String> others, Assignment place) {
         return some.stream()
                 .filter(node -> !others.contains(node))
-                .sorted(
-                        Comparator.<String, Boolean>comparing(
-                                        node ->
-                                                place.nodes().contains(node)
-                                                        != place.target().contains(node))
-                                .thenComparing(Comparator.naturalOrder()))
+                .sorted(Comparator.<String, Boolean>comparing(node ->
+                                place.nodes().contains(node) != place.target().contains(node))
+                        .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
 
     private OptionalInt percent(int partition, Optional<String> learner) {
-        Optional<Integer> share =
-                lead(partition).flatMap(lead -> learner.map(node -> lead.learners().get(node)));
+        Optional<Integer> share = lead(partition)
+                .flatMap(lead -> learner.map(node -> lead.learners().get(node)));
         return share.map(OptionalInt::of).orElse(OptionalInt.empty());
     }
 

@@ -22,8 +22,7 @@ final class Edits {
     private Placement proposal = Placement.NONE;
     private long proposedNanos;
 
-    private record Edit(
-            Function<ClusterView, Placement> change, long sinceNanos, Consumer<Boolean> onDone) {}
+    private record Edit(Function<ClusterView, Placement> change, long sinceNanos, Consumer<Boolean> onDone) {}
 
     Edits(Gossip gossip, Clock clock) {
         this.gossip = gossip;
@@ -44,8 +43,7 @@ final class Edits {
 
     void look(ClusterView view) {
         while (!waiting.isEmpty()) {
-            boolean isLate =
-                    clock.monotonicNanos() - waiting.element().sinceNanos() > PATIENCE_NANOS;
+            boolean isLate = clock.monotonicNanos() - waiting.element().sinceNanos() > PATIENCE_NANOS;
             if (!isLate && !(view.isCurrent() && isDone(view))) {
                 return;
             }

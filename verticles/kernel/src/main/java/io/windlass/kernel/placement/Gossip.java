@@ -69,8 +69,7 @@ final class Gossip {
         }
         reports.keySet().removeIf(node -> !node.equals(settings.node()) && !link.isReachable(node));
         for (Map.Entry<String, NodeReport> other : reports.entrySet()) {
-            if (other.getValue().placement() > own.placement()
-                    && now - fetchedNanos >= FETCH_NANOS) {
+            if (other.getValue().placement() > own.placement() && now - fetchedNanos >= FETCH_NANOS) {
                 fetchedNanos = now;
                 link.send(other.getKey(), List.of(new byte[] {FETCH}));
             }
@@ -107,7 +106,9 @@ final class Gossip {
                 }
             }
             case FETCH ->
-                    link.send(node, List.of(new byte[] {COMMITTED}, receiver.placement().encode()));
+                link.send(
+                        node,
+                        List.of(new byte[] {COMMITTED}, receiver.placement().encode()));
             case COMMITTED -> receiver.committed(Placement.decode(source));
             case PROPOSED -> receiver.proposed(Placement.decode(source));
             default -> {

@@ -28,7 +28,8 @@ final class LeaderSpread {
     /** Reorders the lists of {@code targets}, whose first nodes lead. */
     static void level(SortedMap<Integer, List<String>> targets, List<String> nodes) {
         LeaderSpread spread = new LeaderSpread(targets, nodes);
-        List<Integer> groups = targets.keySet().stream().map(Loads::group).distinct().toList();
+        List<Integer> groups =
+                targets.keySet().stream().map(Loads::group).distinct().toList();
         boolean hasShifted = true;
         while (hasShifted) {
             hasShifted = groups.stream().anyMatch(spread::shiftOne);
@@ -37,15 +38,12 @@ final class LeaderSpread {
 
     private boolean shiftOne(int group) {
         Map<String, List<Integer>> led = new HashMap<>();
-        targets.forEach(
-                (partition, target) -> {
-                    if (Loads.group(partition) == group) {
-                        led.computeIfAbsent(target.get(0), any -> new ArrayList<>()).add(partition);
-                    }
-                });
-        return nodes.stream()
-                .sorted(loads.order(group).reversed())
-                .anyMatch(from -> shiftFrom(group, from, led));
+        targets.forEach((partition, target) -> {
+            if (Loads.group(partition) == group) {
+                led.computeIfAbsent(target.get(0), any -> new ArrayList<>()).add(partition);
+            }
+        });
+        return nodes.stream().sorted(loads.order(group).reversed()).anyMatch(from -> shiftFrom(group, from, led));
     }
 
     private boolean shiftFrom(int group, String from, Map<String, List<Integer>> led) {
@@ -61,9 +59,7 @@ final class LeaderSpread {
             }
         }
         Optional<String> end =
-                reachedBy.keySet().stream()
-                        .min(loads.order(group))
-                        .filter(to -> loads.gains(group, from, to, true));
+                reachedBy.keySet().stream().min(loads.order(group)).filter(to -> loads.gains(group, from, to, true));
         String node = end.orElse(from);
         while (!node.equals(from)) {
             node = lead(reachedBy.get(node), node);

@@ -20,8 +20,7 @@ final class Loads {
     /** The placement's own group is small and idle, and does not count. */
     void add(int partition, String node, int count) {
         if (partition != Placement.OWN_GROUP) {
-            inGroups.computeIfAbsent(group(partition), any -> new HashMap<>())
-                    .merge(node, count, Integer::sum);
+            inGroups.computeIfAbsent(group(partition), any -> new HashMap<>()).merge(node, count, Integer::sum);
             inAll.merge(node, count, Integer::sum);
         }
     }
@@ -39,8 +38,7 @@ final class Loads {
      */
     boolean gains(int group, String from, String to, boolean isAcrossGroups) {
         int more = in(group, from) - in(group, to);
-        return more > 1
-                || (isAcrossGroups && more == 1 && inAll.get(from) - inAll.getOrDefault(to, 0) > 1);
+        return more > 1 || (isAcrossGroups && more == 1 && inAll.get(from) - inAll.getOrDefault(to, 0) > 1);
     }
 
     private int in(int group, String node) {

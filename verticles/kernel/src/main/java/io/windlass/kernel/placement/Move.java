@@ -12,8 +12,4 @@ import java.util.OptionalInt;
  * @param isSwitchedOff whether it waits until every node has switched its group on
  */
 public record Move(
-        int partition,
-        Optional<String> from,
-        Optional<String> to,
-        OptionalInt percent,
-        boolean isSwitchedOff) {}
+        int partition, Optional<String> from, Optional<String> to, OptionalInt percent, boolean isSwitchedOff) {}

@@ -53,34 +53,31 @@ public record NodeReport(
         sink.u16(filling.size());
         filling.forEach(sink::u16);
         sink.u16(leads.size());
-        leads.forEach(
-                (partition, lead) -> {
-                    write(sink.u16(partition).u32(lead.term()), lead.voters());
-                    sink.u8(lead.learners().size());
-                    lead.learners().forEach((node, percent) -> sink.text(node).u8(percent));
-                });
+        leads.forEach((partition, lead) -> {
+            write(sink.u16(partition).u32(lead.term()), lead.voters());
+            sink.u8(lead.learners().size());
+            lead.learners().forEach((node, percent) -> sink.text(node).u8(percent));
+        });
     }
 
     static NodeReport read(Source source) {
-        PlacementSettings settings =
-                new PlacementSettings(
-                        source.text(),
-                        source.text(),
-                        source.text(),
-                        source.text(),
-                        names(source),
-                        source.u8(),
-                        source.u64(),
-                        numbers(source));
-        NodeReport read =
-                new NodeReport(
-                        settings,
-                        source.u16(),
-                        source.text(),
-                        source.u64(),
-                        new TreeSet<>(numbers(source)),
-                        new TreeSet<>(numbers(source)),
-                        new TreeMap<>());
+        PlacementSettings settings = new PlacementSettings(
+                source.text(),
+                source.text(),
+                source.text(),
+                source.text(),
+                names(source),
+                source.u8(),
+                source.u64(),
+                numbers(source));
+        NodeReport read = new NodeReport(
+                settings,
+                source.u16(),
+                source.text(),
+                source.u64(),
+                new TreeSet<>(numbers(source)),
+                new TreeSet<>(numbers(source)),
+                new TreeMap<>());
 
         for (int left = source.u16(); left > 0; left--) {
             int partition = source.u16();

@@ -80,12 +80,11 @@ public record Placement(
                 group.stream().flatMap(partition -> of(partition).stream()).toList();
         long most = places.stream().filter(place -> place.names(node)).count();
         for (String other : nodes.keySet()) {
-            most =
-                    Math.max(
-                            most,
-                            places.stream()
-                                    .filter(place -> place.target().contains(other))
-                                    .count());
+            most = Math.max(
+                    most,
+                    places.stream()
+                            .filter(place -> place.target().contains(other))
+                            .count());
         }
         return places.size() < group.size() ? group.size() : (int) most;
     }
@@ -95,9 +94,7 @@ public record Placement(
         return new Placement(version, cluster, count, nodes, partitions);
     }
 
-    Placement with(
-            SortedMap<String, PlacedNode> otherNodes,
-            SortedMap<Integer, Assignment> otherPartitions) {
+    Placement with(SortedMap<String, PlacedNode> otherNodes, SortedMap<Integer, Assignment> otherPartitions) {
         return new Placement(version, cluster, replicas, otherNodes, otherPartitions);
     }
 
@@ -106,50 +103,41 @@ public record Placement(
     }
 
     byte[] encode() {
-        Sink sink =
-                new Sink(1 << 10)
-                        .u8(FORMAT)
-                        .u64(version)
-                        .text(cluster)
-                        .u8(replicas)
-                        .u8(nodes.size());
-        nodes.forEach(
-                (name, node) ->
-                        sink.text(name)
-                                .text(node.zone())
-                                .text(node.address())
-                                .u8(node.number())
-                                .u8(STATES.indexOf(node.state())));
+        Sink sink = new Sink(1 << 10)
+                .u8(FORMAT)
+                .u64(version)
+                .text(cluster)
+                .u8(replicas)
+                .u8(nodes.size());
+        nodes.forEach((name, node) -> sink.text(name)
+                .text(node.zone())
+                .text(node.address())
+                .u8(node.number())
+                .u8(STATES.indexOf(node.state())));
         List<String> names = List.copyOf(nodes.keySet());
         sink.u16(partitions.size());
-        partitions.forEach(
-                (number, place) -> {
-                    sink.u16(number).u8(place.isFounding() ? 1 : 0);
-                    for (List<String> some : List.of(place.nodes(), place.target())) {
-                        sink.u8(some.size());
-                        some.forEach(name -> sink.u8(Collections.binarySearch(names, name)));
-                    }
-                });
+        partitions.forEach((number, place) -> {
+            sink.u16(number).u8(place.isFounding() ? 1 : 0);
+            for (List<String> some : List.of(place.nodes(), place.target())) {
+                sink.u8(some.size());
+                some.forEach(name -> sink.u8(Collections.binarySearch(names, name)));
+            }
+        });
         return sink.toBytes();
     }
 
     static Placement decode(Source source) {
         Invariant.hold(source.u8() == FORMAT, "a placement has an unknown format");
-        Placement read =
-                new Placement(
-                        source.u64(), source.text(), source.u8(), new TreeMap<>(), new TreeMap<>());
+        Placement read = new Placement(source.u64(), source.text(), source.u8(), new TreeMap<>(), new TreeMap<>());
         for (int left = source.u8(); left > 0; left--) {
             read.nodes.put(
-                    source.text(),
-                    new PlacedNode(
-                            source.text(), source.text(), source.u8(), STATES.get(source.u8())));
+                    source.text(), new PlacedNode(source.text(), source.text(), source.u8(), STATES.get(source.u8())));
         }
         List<String> names = List.copyOf(read.nodes.keySet());
         for (int left = source.u16(); left > 0; left--) {
             int number = source.u16();
             boolean isFounding = source.u8() == 1;
-            read.partitions.put(
-                    number, new Assignment(some(source, names), some(source, names), isFounding));
+            read.partitions.put(number, new Assignment(some(source, names), some(source, names), isFounding));
         }
         return read;
     }

@@ -77,7 +77,8 @@ public final class PlacementAgent {
      */
     public void start(List<LogSettings> logs) throws IOException {
         placement = PlacementFile.load(world.disk());
-        for (LogSettings one : Stream.concat(Stream.of(logSettings), logs.stream()).toList()) {
+        for (LogSettings one :
+                Stream.concat(Stream.of(logSettings), logs.stream()).toList()) {
             if (new ReplicaFiles(world.disk(), one).exist()) {
                 held.add(one.partition());
             }
@@ -98,21 +99,19 @@ public final class PlacementAgent {
 
     /** Serves partitions from now on, and has those placed that do not exist yet. */
     public void open(List<Integer> partitions) {
-        loop.execute(
-                () -> {
-                    opened.addAll(partitions);
-                    look();
-                });
+        loop.execute(() -> {
+            opened.addAll(partitions);
+            look();
+        });
     }
 
     /** The files of a replica have gone. A new one starts if the node is wanted again. */
     public void deleted(int partition) {
-        loop.execute(
-                () -> {
-                    seats.remove(partition);
-                    held.remove(partition);
-                    look();
-                });
+        loop.execute(() -> {
+            seats.remove(partition);
+            held.remove(partition);
+            look();
+        });
     }
 
     /**
@@ -122,11 +121,10 @@ public final class PlacementAgent {
      * @param onDone told on the agent's loop whether that was seen within ten seconds
      */
     public void edit(Function<ClusterView, Placement> change, Consumer<Boolean> onDone) {
-        loop.execute(
-                () -> {
-                    edits.add(change, onDone);
-                    look();
-                });
+        loop.execute(() -> {
+            edits.add(change, onDone);
+            look();
+        });
     }
 
     /** Gives the lead of the placement's group to another node. */
@@ -136,13 +134,12 @@ public final class PlacementAgent {
 
     /** Stops for good; {@code onDone} runs when the files are closed. */
     public void stop(Runnable onDone) {
-        loop.execute(
-                () -> {
-                    isRunning = false;
-                    peers.close();
-                    log.ifPresent(PlacementLog::stop);
-                    world.raftLoop().execute(onDone);
-                });
+        loop.execute(() -> {
+            isRunning = false;
+            peers.close();
+            log.ifPresent(PlacementLog::stop);
+            world.raftLoop().execute(onDone);
+        });
     }
 
     private void received(String node, byte[] message) {
@@ -174,29 +171,29 @@ public final class PlacementAgent {
         SortedMap<String, NodeReport> reports = gossip.exchange(report());
         if (placement.version() != view.placement().version() || !reports.equals(view.reports())) {
             view = new ClusterView(placement, reports);
-            seats.forEach(
-                    (partition, seat) -> seat.follow(view, partition, settings.bytesPerSecond()));
+            seats.forEach((partition, seat) -> seat.follow(view, partition, settings.bytesPerSecond()));
             host.changed(view);
         }
         startReplicas();
         if (edits.isEmpty()
                 && view.isCurrent()
                 && !placement.partitions().keySet().containsAll(opened)) {
-            edits.add(
-                    now -> Planner.complete(now.placement(), opened, now::isUsable), isDone -> {});
+            edits.add(now -> Planner.complete(now.placement(), opened, now::isUsable), isDone -> {});
         }
         edits.look(view);
         if (log.filter(own -> own.continues(placement)).isPresent()
                 && view.leader(Placement.OWN_GROUP).isPresent()) {
-            Steps.next(view, settings, () -> HexFormat.of().toHexDigits(world.entropy().next()))
+            Steps.next(
+                            view,
+                            settings,
+                            () -> HexFormat.of().toHexDigits(world.entropy().next()))
                     .ifPresent(log.get()::propose);
         }
     }
 
     private NodeReport report() {
         SortedMap<Integer, Lead> leads = new TreeMap<>();
-        seats.forEach(
-                (partition, seat) -> seat.lead().ifPresent(lead -> leads.put(partition, lead)));
+        seats.forEach((partition, seat) -> seat.lead().ifPresent(lead -> leads.put(partition, lead)));
         SortedSet<Integer> filling = new TreeSet<>(held);
         filling.removeIf(host::isWhole);
         return new NodeReport(
@@ -241,8 +238,7 @@ public final class PlacementAgent {
     private boolean hasAll() {
         return settings.replicas() == 0
                 || host.hasOlderPeer()
-                || view.reports().values().stream()
-                        .anyMatch(one -> one.placement() == 0 && one.hasData());
+                || view.reports().values().stream().anyMatch(one -> one.placement() == 0 && one.hasData());
     }
 
     private Seat seat(int partition) {
@@ -254,9 +250,7 @@ public final class PlacementAgent {
     }
 
     private void startLog(Seat seat) {
-        RaftSettings raft =
-                new RaftSettings(
-                        settings.node(), settings.nodes(), logSettings, SNAPSHOT_INTERVAL, seat);
+        RaftSettings raft = new RaftSettings(settings.node(), settings.nodes(), logSettings, SNAPSHOT_INTERVAL, seat);
         log = Optional.of(new PlacementLog(world, raft, this::decided, this::logFailed));
         log.get().start();
     }

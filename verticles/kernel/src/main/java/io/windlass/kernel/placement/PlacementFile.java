@@ -26,9 +26,7 @@ public final class PlacementFile {
     public static Placement load(ReadableDisk disk) throws IOException {
         byte[] content = disk.read(PATH).orElse(new byte[0]);
         int checked = content.length - Integer.BYTES;
-        boolean isSound =
-                checked > 0
-                        && LittleEndian.u32(content, checked) == Hashes.crc32c(content, 0, checked);
+        boolean isSound = checked > 0 && LittleEndian.u32(content, checked) == Hashes.crc32c(content, 0, checked);
         return isSound ? Placement.decode(new Source(content)) : Placement.NONE;
     }
 
@@ -48,8 +46,6 @@ public final class PlacementFile {
     }
 
     static void markRemoved(Disk disk) throws IOException {
-        disk.replace(
-                REMOVED,
-                "This node was removed from its cluster.\n".getBytes(StandardCharsets.UTF_8));
+        disk.replace(REMOVED, "This node was removed from its cluster.\n".getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -29,10 +29,7 @@ final class PlacementLog implements Consensus.Listener {
     private boolean hasRoom = true;
 
     PlacementLog(
-            PartitionPorts world,
-            RaftSettings settings,
-            Consumer<Placement> onCommit,
-            Consumer<Throwable> onFailure) {
+            PartitionPorts world, RaftSettings settings, Consumer<Placement> onCommit, Consumer<Throwable> onFailure) {
         this.consensus = new RaftConsensus(world, settings);
         this.clock = world.clock();
         this.onCommit = onCommit;
@@ -51,9 +48,7 @@ final class PlacementLog implements Consensus.Listener {
     /** Proposes the successor of a placement that this replica {@link #continues}. */
     void propose(Placement next) {
         isProposing = true;
-        consensus.propose(
-                leadingTerm,
-                new Consensus.Proposal(next.version(), clock.epochNanos(), 1, next.encode()));
+        consensus.propose(leadingTerm, new Consensus.Proposal(next.version(), clock.epochNanos(), 1, next.encode()));
     }
 
     void handOver() {

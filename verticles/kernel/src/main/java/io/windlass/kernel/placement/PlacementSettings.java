@@ -24,7 +24,6 @@ public record PlacementSettings(
         long bytesPerSecond,
         List<Integer> switchedOff) {
     PlacementSettings connectedTo(List<String> all) {
-        return new PlacementSettings(
-                node, zone, address, version, all, replicas, bytesPerSecond, switchedOff);
+        return new PlacementSettings(node, zone, address, version, all, replicas, bytesPerSecond, switchedOff);
     }
 }

@@ -30,14 +30,10 @@ public final class Planner {
         this.before = before;
         this.isUsable = isUsable;
         this.nodes = before.nodesIn(PlacedNode.State.ACTIVE);
-        before.partitions()
-                .forEach(
-                        (partition, place) -> {
-                            targets.put(partition, new ArrayList<>());
-                            place.target().stream()
-                                    .filter(nodes::contains)
-                                    .forEach(node -> add(partition, node));
-                        });
+        before.partitions().forEach((partition, place) -> {
+            targets.put(partition, new ArrayList<>());
+            place.target().stream().filter(nodes::contains).forEach(node -> add(partition, node));
+        });
     }
 
     /** Spreads {@code replicas} replicas of every partition evenly over the active nodes. */
@@ -76,8 +72,7 @@ public final class Planner {
     /**
      * Gives {@code further} partitions their first nodes, and all their full number of replicas.
      */
-    static Placement complete(
-            Placement placement, Collection<Integer> further, Predicate<String> isUsable) {
+    static Placement complete(Placement placement, Collection<Integer> further, Predicate<String> isUsable) {
         Planner planner = new Planner(placement, isUsable);
         further.forEach(partition -> planner.targets.putIfAbsent(partition, new ArrayList<>()));
         planner.targets.keySet().forEach(planner::fill);
@@ -86,9 +81,7 @@ public final class Planner {
 
     private int replicas(int partition) {
         int wanted =
-                partition == Placement.OWN_GROUP
-                        ? Math.max(OWN_REPLICAS_MIN, before.replicas())
-                        : before.replicas();
+                partition == Placement.OWN_GROUP ? Math.max(OWN_REPLICAS_MIN, before.replicas()) : before.replicas();
         return before.replicas() == 0 ? nodes.size() : Math.min(wanted, nodes.size());
     }
 
@@ -110,11 +103,7 @@ public final class Planner {
             String from = worst(partition);
 
             int crowd = neighbours(partition, from, from);
-            if (nodes.stream()
-                    .noneMatch(
-                            to ->
-                                    isFree(partition, to)
-                                            && neighbours(partition, to, from) < crowd)) {
+            if (nodes.stream().noneMatch(to -> isFree(partition, to) && neighbours(partition, to, from) < crowd)) {
                 return;
             }
             drop(partition, from);
@@ -129,9 +118,8 @@ public final class Planner {
     private String best(int partition) {
         return nodes.stream()
                 .filter(node -> isFree(partition, node))
-                .min(
-                        Comparator.<String, Boolean>comparing(node -> !isUsable.test(node))
-                                .thenComparing(preference(partition)))
+                .min(Comparator.<String, Boolean>comparing(node -> !isUsable.test(node))
+                        .thenComparing(preference(partition)))
                 .orElseThrow();
     }
 
@@ -149,7 +137,8 @@ public final class Planner {
         String zone = before.nodes().get(node).zone();
         int count = 0;
         for (String other : targets.get(partition)) {
-            boolean isBeside = !zone.isEmpty() && zone.equals(before.nodes().get(other).zone());
+            boolean isBeside =
+                    !zone.isEmpty() && zone.equals(before.nodes().get(other).zone());
             count += isBeside && !other.equals(leaving) ? 1 : 0;
         }
         return count;
@@ -158,11 +147,8 @@ public final class Planner {
     private void level(boolean isAcrossGroups) {
         SortedMap<Integer, List<Integer>> groups = new TreeMap<>();
         targets.keySet()
-                .forEach(
-                        partition ->
-                                groups.computeIfAbsent(
-                                                Loads.group(partition), any -> new ArrayList<>())
-                                        .add(partition));
+                .forEach(partition -> groups.computeIfAbsent(Loads.group(partition), any -> new ArrayList<>())
+                        .add(partition));
         boolean hasMoved = true;
         while (hasMoved) {
             hasMoved = false;
@@ -177,13 +163,12 @@ public final class Planner {
         List<String> order = nodes.stream().sorted(loads.order(group)).toList();
         for (int i = order.size() - 1; i > 0; i--) {
             String from = order.get(i);
-            List<Integer> own =
-                    partitions.stream().filter(partition -> !isFree(partition, from)).toList();
+            List<Integer> own = partitions.stream()
+                    .filter(partition -> !isFree(partition, from))
+                    .toList();
             for (String to : order) {
                 Optional<Integer> moved =
-                        loads.gains(group, from, to, isAcrossGroups)
-                                ? cheapest(own, from, to)
-                                : Optional.empty();
+                        loads.gains(group, from, to, isAcrossGroups) ? cheapest(own, from, to) : Optional.empty();
                 if (moved.isPresent()) {
                     drop(moved.get(), from);
                     add(moved.get(), to);
@@ -197,19 +182,12 @@ public final class Planner {
     /** Prefers a replica that moves anyway, then a partition with few moves, which run in turn. */
     private Optional<Integer> cheapest(List<Integer> partitions, String from, String to) {
         return partitions.stream()
-                .filter(
-                        partition ->
-                                isFree(partition, to)
-                                        && neighbours(partition, to, from)
-                                                <= neighbours(partition, from, from))
-                .min(
-                        Comparator.<Integer>comparingInt(
-                                        partition -> cost(partition, to) - cost(partition, from))
-                                .thenComparingInt(
-                                        partition ->
-                                                targets.get(partition).stream()
-                                                        .mapToInt(node -> cost(partition, node))
-                                                        .sum()));
+                .filter(partition ->
+                        isFree(partition, to) && neighbours(partition, to, from) <= neighbours(partition, from, from))
+                .min(Comparator.<Integer>comparingInt(partition -> cost(partition, to) - cost(partition, from))
+                        .thenComparingInt(partition -> targets.get(partition).stream()
+                                .mapToInt(node -> cost(partition, node))
+                                .sum()));
     }
 
     private int cost(int partition, String node) {
@@ -229,18 +207,11 @@ public final class Planner {
     private Placement result() {
         LeaderSpread.level(targets, nodes);
         SortedMap<Integer, Assignment> places = new TreeMap<>();
-        targets.forEach(
-                (partition, target) ->
-                        places.put(
-                                partition,
-                                before.of(partition)
-                                        .orElseGet(
-                                                () ->
-                                                        new Assignment(
-                                                                List.copyOf(target),
-                                                                List.of(),
-                                                                true))
-                                        .toward(target)));
+        targets.forEach((partition, target) -> places.put(
+                partition,
+                before.of(partition)
+                        .orElseGet(() -> new Assignment(List.copyOf(target), List.of(), true))
+                        .toward(target)));
         return before.with(before.nodes(), places);
     }
 }

@@ -37,26 +37,17 @@ final class Seat implements ReplicaPlacement {
     }
 
     void follow(ClusterView view, int partition, long bytesPerSecond) {
-        wanted =
-                view.placement()
-                        .of(partition)
-                        .map(
-                                place -> {
-                                    List<String> known =
-                                            Stream.of(
-                                                            place.nodes().stream(),
-                                                            view.replicas(partition).stream(),
-                                                            view.holders(partition))
-                                                    .flatMap(some -> some)
-                                                    .distinct()
-                                                    .toList();
-                                    return new Wanted(
-                                            place.isFounding()
-                                                    ? place.nodes()
-                                                    : view.keepers(partition, place),
-                                            known,
-                                            place.isFounding(),
-                                            bytesPerSecond);
-                                });
+        wanted = view.placement().of(partition).map(place -> {
+            List<String> known = Stream.of(
+                            place.nodes().stream(), view.replicas(partition).stream(), view.holders(partition))
+                    .flatMap(some -> some)
+                    .distinct()
+                    .toList();
+            return new Wanted(
+                    place.isFounding() ? place.nodes() : view.keepers(partition, place),
+                    known,
+                    place.isFounding(),
+                    bytesPerSecond);
+        });
     }
 }

@@ -40,8 +40,7 @@ final class Steps {
      * @param own the settings of the leader
      * @param newId makes the id of a cluster that has no data yet
      */
-    static Optional<Placement> next(
-            ClusterView view, PlacementSettings own, Supplier<String> newId) {
+    static Optional<Placement> next(ClusterView view, PlacementSettings own, Supplier<String> newId) {
         Steps steps = new Steps(view);
         if (!view.isPlaced()) {
             return steps.first(own, newId);
@@ -51,23 +50,18 @@ final class Steps {
 
     private Optional<Placement> first(PlacementSettings own, Supplier<String> newId) {
         Collection<NodeReport> all = view.reports().values();
-        Optional<String> id =
-                all.stream().map(NodeReport::cluster).filter(one -> !one.isEmpty()).findFirst();
-        boolean isAgreed =
-                own.nodes().stream().allMatch(view::isUsable)
-                        && all.stream()
-                                .allMatch(
-                                        one ->
-                                                one.settings().replicas() == own.replicas()
-                                                        && one.placement() == 0);
+        Optional<String> id = all.stream()
+                .map(NodeReport::cluster)
+                .filter(one -> !one.isEmpty())
+                .findFirst();
+        boolean isAgreed = own.nodes().stream().allMatch(view::isUsable)
+                && all.stream().allMatch(one -> one.settings().replicas() == own.replicas() && one.placement() == 0);
         if (!isAgreed || (id.isEmpty() && all.stream().anyMatch(NodeReport::hasData))) {
             return Optional.empty();
         }
         admit();
         Placement empty = new Placement(1, id.orElseGet(newId), own.replicas(), nodes, partitions);
-        Assignment place =
-                new Assignment(
-                        view.replicas(Placement.OWN_GROUP), List.copyOf(nodes.keySet()), false);
+        Assignment place = new Assignment(view.replicas(Placement.OWN_GROUP), List.copyOf(nodes.keySet()), false);
         partitions.put(
                 Placement.OWN_GROUP,
                 place.on(place.nodes().stream().filter(nodes::containsKey).toList()));
@@ -83,15 +77,16 @@ final class Steps {
         admit();
         for (NodeReport report : view.reports().values()) {
             for (int partition : report.held()) {
-                List<String> voters =
-                        view.replicas(partition).stream().filter(nodes::containsKey).toList();
+                List<String> voters = view.replicas(partition).stream()
+                        .filter(nodes::containsKey)
+                        .toList();
                 List<String> place =
                         voters.isEmpty() ? List.copyOf(before.nodes().keySet()) : voters;
                 partitions.putIfAbsent(partition, new Assignment(place, place, voters.isEmpty()));
             }
         }
-        return Optional.of(
-                Planner.complete(before.with(nodes, partitions), List.of(), view::isUsable).next());
+        return Optional.of(Planner.complete(before.with(nodes, partitions), List.of(), view::isUsable)
+                .next());
     }
 
     private Optional<Placement> advance() {
@@ -100,14 +95,10 @@ final class Steps {
         for (int partition : partitions.keySet()) {
             view.lead(partition).ifPresent(lead -> leads.put(partition, lead));
         }
-        leads.forEach(
-                (partition, lead) ->
-                        partitions.get(partition).nodes().stream()
-                                .filter(node -> !lead.voters().contains(node))
-                                .forEach(receiving::add));
-        leads.forEach(
-                (partition, lead) ->
-                        partitions.put(partition, step(partitions.get(partition), lead)));
+        leads.forEach((partition, lead) -> partitions.get(partition).nodes().stream()
+                .filter(node -> !lead.voters().contains(node))
+                .forEach(receiving::add));
+        leads.forEach((partition, lead) -> partitions.put(partition, step(partitions.get(partition), lead)));
         before.nodesIn(State.LEAVING).stream()
                 .filter(this::isDrained)
                 .forEach(node -> nodes.put(node, nodes.get(node).in(State.REMOVED)));
@@ -124,19 +115,14 @@ final class Steps {
      * empty disk. One that was removed while it was down stops when it sees that.
      */
     private void admit() {
-        view.reports()
-                .forEach(
-                        (name, report) -> {
-                            boolean isMember = before.has(name);
-                            if (isMember || report.placement() == before.version()) {
-                                PlacementSettings own = report.settings();
-                                State state = isMember ? nodes.get(name).state() : State.ACTIVE;
-                                nodes.put(
-                                        name,
-                                        new PlacedNode(
-                                                own.zone(), own.address(), number(name), state));
-                            }
-                        });
+        view.reports().forEach((name, report) -> {
+            boolean isMember = before.has(name);
+            if (isMember || report.placement() == before.version()) {
+                PlacementSettings own = report.settings();
+                State state = isMember ? nodes.get(name).state() : State.ACTIVE;
+                nodes.put(name, new PlacedNode(own.zone(), own.address(), number(name), state));
+            }
+        });
     }
 
     private int number(String node) {
@@ -152,8 +138,10 @@ final class Steps {
 
     private Assignment step(Assignment place, Lead lead) {
         List<String> now = new ArrayList<>(place.nodes());
-        List<String> surplus = now.stream().filter(node -> !place.target().contains(node)).toList();
-        List<String> missing = place.target().stream().filter(node -> !now.contains(node)).toList();
+        List<String> surplus =
+                now.stream().filter(node -> !place.target().contains(node)).toList();
+        List<String> missing =
+                place.target().stream().filter(node -> !now.contains(node)).toList();
         // The move to a node that has left the target since is given up.
         Optional<String> abandoned =
                 surplus.stream().filter(node -> !lead.voters().contains(node)).findFirst();
@@ -162,10 +150,9 @@ final class Steps {
         if (missing.isEmpty()) {
             now.removeAll(surplus);
         } else if (isSettled || abandoned.isPresent()) {
-            Optional<String> to =
-                    missing.stream()
-                            .filter(node -> view.isUsable(node) && !receiving.contains(node))
-                            .min(Comparator.naturalOrder());
+            Optional<String> to = missing.stream()
+                    .filter(node -> view.isUsable(node) && !receiving.contains(node))
+                    .min(Comparator.naturalOrder());
             if (to.isPresent()) {
                 Comparator<String> downFirst = Comparator.comparing(view::isUp);
                 receiving.add(to.get());
@@ -183,10 +170,8 @@ final class Steps {
         return view.isUp(node)
                 ? view.reports().get(node).held().isEmpty()
                 : before.partitions().keySet().stream()
-                        .allMatch(
-                                partition ->
-                                        view.lead(partition)
-                                                .filter(lead -> !lead.has(node))
-                                                .isPresent());
+                        .allMatch(partition -> view.lead(partition)
+                                .filter(lead -> !lead.has(node))
+                                .isPresent());
     }
 }

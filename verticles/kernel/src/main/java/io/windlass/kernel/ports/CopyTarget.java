@@ -9,14 +9,13 @@ import java.nio.ByteBuffer;
  */
 public interface CopyTarget {
     /** Keeps nothing: a copy to it only checks its source. */
-    CopyTarget NONE =
-            new CopyTarget() {
-                @Override
-                public void append(String path, ByteBuffer content) {}
+    CopyTarget NONE = new CopyTarget() {
+        @Override
+        public void append(String path, ByteBuffer content) {}
 
-                @Override
-                public void discard(String path) {}
-            };
+        @Override
+        public void discard(String path) {}
+    };
 
     /** Appends the remaining bytes of {@code content} to a file, creating it if needed. */
     void append(String path, ByteBuffer content) throws IOException;

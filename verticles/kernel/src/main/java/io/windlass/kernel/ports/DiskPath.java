@@ -26,9 +26,7 @@ public final class DiskPath {
     }
 
     private static boolean isName(String part) {
-        return !part.isEmpty()
-                && part.charAt(0) != '.'
-                && part.chars().allMatch(DiskPath::isNameCharacter);
+        return !part.isEmpty() && part.charAt(0) != '.' && part.chars().allMatch(DiskPath::isNameCharacter);
     }
 
     private static boolean isNameCharacter(int c) {

@@ -37,11 +37,7 @@ public final class MemoryPool {
         this(name, limit, Optional.empty(), Optional.of(tenantPercent));
     }
 
-    private MemoryPool(
-            String name,
-            long limit,
-            Optional<MemoryPool> parent,
-            Optional<IntUnaryOperator> tenantPercent) {
+    private MemoryPool(String name, long limit, Optional<MemoryPool> parent, Optional<IntUnaryOperator> tenantPercent) {
         this.name = name;
         this.limit = limit;
         this.parent = parent;
@@ -68,8 +64,7 @@ public final class MemoryPool {
 
     /** Counts {@code bytes} if they fit; otherwise counts nothing and returns false. */
     public boolean tryAcquire(long bytes) {
-        if (used.addAndGet(bytes) <= limit
-                && (parent.isEmpty() || parent.get().tryAcquire(bytes))) {
+        if (used.addAndGet(bytes) <= limit && (parent.isEmpty() || parent.get().tryAcquire(bytes))) {
             return true;
         }
         used.addAndGet(-bytes);
@@ -124,10 +119,9 @@ public final class MemoryPool {
         if (parent.isPresent() && parent.get().free() <= limit - used.get()) {
             return parent.get().shortage();
         }
-        boolean isOfTenant = parent.filter(whole -> whole.tenants.containsValue(this)).isPresent();
-        return isOfTenant
-                ? shortageOfTenant()
-                : usedUp("the memory") + "its part in memory.parts, or the heap";
+        boolean isOfTenant =
+                parent.filter(whole -> whole.tenants.containsValue(this)).isPresent();
+        return isOfTenant ? shortageOfTenant() : usedUp("the memory") + "its part in memory.parts, or the heap";
     }
 
     /** The reason for a refusal by the limit of a tenant's share. */
@@ -136,11 +130,6 @@ public final class MemoryPool {
     }
 
     private String usedUp(String subject) {
-        return String.format(
-                Locale.ROOT,
-                "%s for %s is used up (%.1f MB): raise ",
-                subject,
-                name,
-                limit / MEGABYTE);
+        return String.format(Locale.ROOT, "%s for %s is used up (%.1f MB): raise ", subject, name, limit / MEGABYTE);
     }
 }

@@ -10,22 +10,21 @@ import java.util.List;
  */
 public interface ReplicaLink {
     /** The link of a partition that has one replica. */
-    ReplicaLink NONE =
-            new ReplicaLink() {
-                @Override
-                public void open(Receiver receiver) {}
+    ReplicaLink NONE = new ReplicaLink() {
+        @Override
+        public void open(Receiver receiver) {}
 
-                @Override
-                public void send(String node, List<byte[]> message) {}
+        @Override
+        public void send(String node, List<byte[]> message) {}
 
-                @Override
-                public boolean isReachable(String node) {
-                    return false;
-                }
+        @Override
+        public boolean isReachable(String node) {
+            return false;
+        }
 
-                @Override
-                public void close() {}
-            };
+        @Override
+        public void close() {}
+    };
 
     /** Receives incoming messages. */
     @FunctionalInterface

@@ -12,6 +12,5 @@ import java.util.List;
  */
 public record StartPoint(long index, long sequence, FrameLocation place, List<Long> segments) {
     /** Nothing is known: the whole log is read. */
-    public static final StartPoint BEGINNING =
-            new StartPoint(0, 0, new FrameLocation(1, 0), List.of());
+    public static final StartPoint BEGINNING = new StartPoint(0, 0, new FrameLocation(1, 0), List.of());
 }

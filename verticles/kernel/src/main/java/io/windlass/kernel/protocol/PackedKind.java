@@ -17,12 +17,7 @@ import java.util.Optional;
  * @param <S> the state of the feature
  */
 public record PackedKind<S>(
-        int number,
-        Endpoint.Scope access,
-        int commandBytes,
-        int resultBytes,
-        Opener<S> opener,
-        Resolver<S> resolver) {
+        int number, Endpoint.Scope access, int commandBytes, int resultBytes, Opener<S> opener, Resolver<S> resolver) {
 
     /** Wraps the bytes of a frame as commands. */
     @FunctionalInterface

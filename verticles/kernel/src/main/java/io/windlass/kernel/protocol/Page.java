@@ -20,11 +20,7 @@ import java.util.function.Function;
  * @param <S> the state of the feature
  */
 public record Page<S>(
-        Endpoint.Method method,
-        String path,
-        About about,
-        Optional<Endpoint.Scope> scope,
-        Reader<S> reader) {
+        Endpoint.Method method, String path, About about, Optional<Endpoint.Scope> scope, Reader<S> reader) {
     /** The maximum size of a request body. */
     public static final int BODY_BYTES_MAX = 1 << 20;
 

@@ -32,12 +32,7 @@ import java.util.stream.Stream;
  * @param <S> the state of the feature
  */
 public record RespCommand<S>(
-        String name,
-        Endpoint.Scope access,
-        String usage,
-        List<String> examples,
-        Reader<S> reader,
-        Splitter splitter) {
+        String name, Endpoint.Scope access, String usage, List<String> examples, Reader<S> reader, Splitter splitter) {
     /**
      * The command that watches keys. It answers with a version string for each key, which changes
      * whenever the key's value does.
@@ -62,12 +57,7 @@ public record RespCommand<S>(
     private static final Pattern OPTIONAL = Pattern.compile("\\[[^\\]]*\\]");
 
     /** Declares a command that is never split. */
-    public RespCommand(
-            String name,
-            Endpoint.Scope access,
-            String usage,
-            List<String> examples,
-            Reader<S> reader) {
+    public RespCommand(String name, Endpoint.Scope access, String usage, List<String> examples, Reader<S> reader) {
         this(name, access, usage, examples, reader, List::of);
     }
 
@@ -82,11 +72,7 @@ public record RespCommand<S>(
     /** The keys among {@code arguments}, as the usage places them. */
     public List<String> keys(List<String> arguments) {
         return keyWords(arguments)
-                .map(
-                        key ->
-                                new String(
-                                        key.getBytes(StandardCharsets.ISO_8859_1),
-                                        StandardCharsets.UTF_8))
+                .map(key -> new String(key.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8))
                 .toList();
     }
 
@@ -111,10 +97,7 @@ public record RespCommand<S>(
                     Stream.of(arguments.get(0)),
                     arguments.stream()
                             .skip(2)
-                            .limit(
-                                    count.matches("[0-9]{1,9}")
-                                            ? Integer.parseInt(count)
-                                            : arguments.size()));
+                            .limit(count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : arguments.size()));
         }
         int count = usage.startsWith("key newkey") ? 2 : usage.startsWith("key") ? 1 : 0;
         return arguments.stream().limit(usage.contains("[key ...]") ? arguments.size() : count);
@@ -123,22 +106,16 @@ public record RespCommand<S>(
     /** Reads the arguments of a command, or says what is wrong with them. */
     public Read<Verb.Demand<S>> read(int tenant, List<String> arguments) {
         Read<Verb.Demand<S>> read = reader.read(tenant, arguments);
-        if (read instanceof Read.Good<Verb.Demand<S>> good
-                && good.value() instanceof Verb.Inquiry<S> inquiry) {
-            return Read.good(
-                    new Verb.Inquiry<>(
-                            inquiry.route(),
-                            new Parsed<>(
-                                    new Unparsed<>(this, tenant, arguments), inquiry.question())));
+        if (read instanceof Read.Good<Verb.Demand<S>> good && good.value() instanceof Verb.Inquiry<S> inquiry) {
+            return Read.good(new Verb.Inquiry<>(
+                    inquiry.route(), new Parsed<>(new Unparsed<>(this, tenant, arguments), inquiry.question())));
         }
         return read instanceof Read.Good || hasCount(1 + arguments.size())
                 ? read
                 : Read.bad(
                         "invalid-argument",
                         "",
-                        "wrong number of arguments for '"
-                                + name.toLowerCase(Locale.ROOT)
-                                + "' command");
+                        "wrong number of arguments for '" + name.toLowerCase(Locale.ROOT) + "' command");
     }
 
     /**
@@ -171,8 +148,7 @@ public record RespCommand<S>(
         }
     }
 
-    private record Unparsed<S>(RespCommand<S> command, int tenant, List<String> arguments)
-            implements Lookup<S, Void> {
+    private record Unparsed<S>(RespCommand<S> command, int tenant, List<String> arguments) implements Lookup<S, Void> {
         @Override
         public Finding<S> ask(S committed, Moment now, Consumer<Void> found) {
             var read = (Read.Good<Verb.Demand<S>>) command.reader.read(tenant, arguments);

@@ -18,7 +18,6 @@ public record EventRange(long first, long last, long bytes) {
      */
     public EventRange within(long from, long to) {
         EventRange part = new EventRange(Math.max(first, from), Math.min(last, to), 0);
-        return new EventRange(
-                part.first, part.last, (long) ((double) bytes * part.length() / length()));
+        return new EventRange(part.first, part.last, (long) ((double) bytes * part.length() / length()));
     }
 }

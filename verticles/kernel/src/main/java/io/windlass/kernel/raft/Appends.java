@@ -36,11 +36,7 @@ final class Appends {
      * @param saved the snapshot positions; the tail starts after the older one
      * @param onWrongRefusal restarts MicroRaft
      */
-    Appends(
-            Tail tail,
-            FrameMachine machine,
-            Supplier<ReplicaRecord> saved,
-            Runnable onWrongRefusal) {
+    Appends(Tail tail, FrameMachine machine, Supplier<ReplicaRecord> saved, Runnable onWrongRefusal) {
         this.tail = tail;
         this.machine = machine;
         this.saved = saved;
@@ -68,15 +64,14 @@ final class Appends {
             onWrongRefusal.run();
             return Optional.empty();
         }
-        return Optional.of(
-                MODELS.createAppendEntriesFailureResponseBuilder()
-                        .setGroupId(refusal.getGroupId())
-                        .setSender(refusal.getSender())
-                        .setTerm(refusal.getTerm())
-                        .setExpectedNextIndex(applied + 1)
-                        .setQuerySequenceNumber(refusal.getQuerySequenceNumber())
-                        .setFlowControlSequenceNumber(refusal.getFlowControlSequenceNumber())
-                        .build());
+        return Optional.of(MODELS.createAppendEntriesFailureResponseBuilder()
+                .setGroupId(refusal.getGroupId())
+                .setSender(refusal.getSender())
+                .setTerm(refusal.getTerm())
+                .setExpectedNextIndex(applied + 1)
+                .setQuerySequenceNumber(refusal.getQuerySequenceNumber())
+                .setFlowControlSequenceNumber(refusal.getFlowControlSequenceNumber())
+                .build());
     }
 
     private AppendEntriesRequest withoutApplied(AppendEntriesRequest request) {
@@ -90,8 +85,7 @@ final class Appends {
         return with(request, head, entries.subList(known, entries.size()));
     }
 
-    private static AppendEntriesRequest with(
-            AppendEntriesRequest request, AppendHead head, List<LogEntry> entries) {
+    private static AppendEntriesRequest with(AppendEntriesRequest request, AppendHead head, List<LogEntry> entries) {
         return head.fill(MODELS.createAppendEntriesRequestBuilder())
                 .setGroupId(request.getGroupId())
                 .setSender(request.getSender())

@@ -15,8 +15,7 @@ record CommittedEnd(long index, int term, FrameLocation next, ReplicaRecord reco
     static CommittedEnd of(FrameOperation frame, ReplicaRecord record) {
         LogFrameHeader header = frame.header();
         FrameLocation next =
-                new FrameLocation(
-                        frame.place().segment(), frame.place().offset() + header.length());
+                new FrameLocation(frame.place().segment(), frame.place().offset() + header.length());
         return new CommittedEnd(header.index(), header.term(), next, record);
     }
 }

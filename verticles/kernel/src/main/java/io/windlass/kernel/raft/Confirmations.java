@@ -38,12 +38,7 @@ final class Confirmations {
     /** The readers that may go on once everything up to an index has been applied. */
     private record Reached(long index, List<Consumer<Boolean>> readers) {}
 
-    Confirmations(
-            String self,
-            ReplicaLink link,
-            RaftTasks tasks,
-            Leadership leadership,
-            Notices notices) {
+    Confirmations(String self, ReplicaLink link, RaftTasks tasks, Leadership leadership, Notices notices) {
         this.self = self;
         this.link = link;
         this.tasks = tasks;
@@ -106,7 +101,9 @@ final class Confirmations {
                     () -> giveUp(node, number));
         } else if (leader.isPresent()) {
             Envelope question = new Envelope(Kind.CONFIRM, self, leader.get());
-            link.send(Member.node(leader.get()), List.of(question.open(8).u64(number).toBytes()));
+            link.send(
+                    Member.node(leader.get()),
+                    List.of(question.open(8).u64(number).toBytes()));
             tasks.after(WAIT_NANOS, () -> giveUp(node, number));
         } else {
             giveUp(node, number);
@@ -134,11 +131,7 @@ final class Confirmations {
     /** Asks a majority whether this member leads. */
     private static void confirm(RaftNode node, LongConsumer onIndex, Runnable onProblem) {
         RaftConsensus.watch(
-                node.<Long>query(
-                                Kind.CONFIRM,
-                                QueryPolicy.LINEARIZABLE,
-                                Optional.empty(),
-                                Optional.empty())
+                node.<Long>query(Kind.CONFIRM, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
                         .thenAccept(answer -> onIndex.accept(answer.getResult())),
                 problem -> onProblem.run());
     }

@@ -25,8 +25,7 @@ import java.util.function.Supplier;
  * @param saved the member's record
  * @param onRemoved stops the member
  */
-record Departure(
-        Library library, Supplier<ReplicaRecord> saved, Tail tail, Consumer<Throwable> onRemoved) {
+record Departure(Library library, Supplier<ReplicaRecord> saved, Tail tail, Consumer<Throwable> onRemoved) {
     /** Tells {@code member} that the committed members at a position do not include it. */
     void announce(String member, int term, long commitIndex) {
         Sink message = new Envelope(Envelope.Kind.REMOVED, saved.get().member(), member).open(256);
@@ -40,10 +39,9 @@ record Departure(
         long index = source.u64();
         ReplicaRecord record = saved.get();
         boolean isOwnGroup = GroupMembers.read(source).equals(record.founders());
-        int lastTerm =
-                tail.frame(tail.durableIndex())
-                        .map(last -> last.header().term())
-                        .orElse(record.older().term());
+        int lastTerm = tail.frame(tail.durableIndex())
+                .map(last -> last.header().term())
+                .orElse(record.older().term());
         boolean isLate = lastTerm > term || (lastTerm == term && tail.durableIndex() > index);
         if (isPlaced() && isOwnGroup && !isLate) {
             onRemoved.accept(new ReplicaRemovedException());

@@ -36,13 +36,12 @@ final class Digests {
 
     /** Broadcasts this member's digest; true if a majority has a different one. */
     boolean isAlone(long sequence, long digest) {
-        byte[] message =
-                new Envelope(Kind.DIGEST, self, "")
-                        .open(20)
-                        .u64(sequence)
-                        .u64(digest)
-                        .u32(Snapshots.FORMAT)
-                        .toBytes();
+        byte[] message = new Envelope(Kind.DIGEST, self, "")
+                .open(20)
+                .u64(sequence)
+                .u64(digest)
+                .u32(Snapshots.FORMAT)
+                .toBytes();
         others.get().forEach(node -> link.send(node, List.of(message)));
         return add(Member.node(self), sequence, digest);
     }
@@ -51,8 +50,7 @@ final class Digests {
     boolean isAlone(Envelope envelope, Source source) {
         long sequence = source.u64();
         long digest = source.u64();
-        return source.u32() == Snapshots.FORMAT
-                && add(Member.node(envelope.sender()), sequence, digest);
+        return source.u32() == Snapshots.FORMAT && add(Member.node(envelope.sender()), sequence, digest);
     }
 
     private boolean add(String node, long sequence, long digest) {
@@ -63,8 +61,7 @@ final class Digests {
         }
         Long own = digests.get(Member.node(self));
         return own != null
-                && digests.values().stream()
-                        .anyMatch(other -> !other.equals(own) && isOfMost(digests, other));
+                && digests.values().stream().anyMatch(other -> !other.equals(own) && isOfMost(digests, other));
     }
 
     private boolean isOfMost(Map<String, Long> digests, Long digest) {

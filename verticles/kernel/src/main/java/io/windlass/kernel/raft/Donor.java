@@ -65,10 +65,7 @@ record Donor(String self, PartitionPorts world, LogSettings log, LogFeed feed) {
                 default -> NOTHING;
             };
         } catch (IOException | RuntimeException e) {
-            LOG.info(
-                    "partition {} lacks data that another node asks for: {}",
-                    log.partition(),
-                    e.toString());
+            LOG.info("partition {} lacks data that another node asks for: {}", log.partition(), e.toString());
             return NOTHING;
         }
     }

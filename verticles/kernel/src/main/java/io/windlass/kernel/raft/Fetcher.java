@@ -47,7 +47,10 @@ final class Fetcher {
         // The clock keeps ids apart from those of an earlier run, whose answers may still come.
         lastId = Math.max(lastId + 1, world.clock().epochNanos());
         waiting.put(lastId, onAnswer);
-        byte[] head = new Envelope(Envelope.Kind.FETCH, self, member).open(8).u64(lastId).toBytes();
+        byte[] head = new Envelope(Envelope.Kind.FETCH, self, member)
+                .open(8)
+                .u64(lastId)
+                .toBytes();
         send(node, lastId, List.of(head, request), 0);
     }
 

@@ -34,11 +34,7 @@ final class FileExchange implements Closeable {
     /**
      * @param onCopied told on the reader's loop that a copy waits for {@link #adopt}
      */
-    FileExchange(
-            String self,
-            PartitionPorts world,
-            RaftSettings settings,
-            Consumer<StateOffer> onCopied) {
+    FileExchange(String self, PartitionPorts world, RaftSettings settings, Consumer<StateOffer> onCopied) {
         this.loop = new Background(world.readerLoop());
         this.fetcher = new Fetcher(self, world, loop);
         this.settings = settings;
@@ -55,10 +51,7 @@ final class FileExchange implements Closeable {
 
     /** Takes over the link of a stopped member, and handles only repairs from now on. */
     void listenAlone(long commitIndex) {
-        world.link()
-                .open(
-                        (node, bytes) ->
-                                loop.execute(() -> received(new Source(bytes), commitIndex)));
+        world.link().open((node, bytes) -> loop.execute(() -> received(new Source(bytes), commitIndex)));
     }
 
     private void received(Source source, long commitIndex) {
@@ -75,20 +68,14 @@ final class FileExchange implements Closeable {
 
     /** Repairs a segment, and tells on the partition's loop whether that was done. */
     void repair(long segment, long commitIndex, Consumer<Boolean> onDone) {
-        loop.execute(
-                () -> {
-                    waiting.computeIfAbsent(segment, any -> new ArrayList<>()).add(onDone);
-                    if (!repairs.containsKey(segment)) {
-                        SegmentRepair repair =
-                                new SegmentRepair(
-                                        settings,
-                                        fetcher,
-                                        loop,
-                                        isDone -> repaired(segment, isDone));
-                        repairs.put(segment, repair);
-                        repair.begin(world.disk(), segment, commitIndex);
-                    }
-                });
+        loop.execute(() -> {
+            waiting.computeIfAbsent(segment, any -> new ArrayList<>()).add(onDone);
+            if (!repairs.containsKey(segment)) {
+                SegmentRepair repair = new SegmentRepair(settings, fetcher, loop, isDone -> repaired(segment, isDone));
+                repairs.put(segment, repair);
+                repair.begin(world.disk(), segment, commitIndex);
+            }
+        });
     }
 
     private void repaired(long segment, boolean isDone) {
@@ -122,11 +109,10 @@ final class FileExchange implements Closeable {
 
     @Override
     public void close() {
-        loop.stop(
-                () -> {
-                    transfer.close();
-                    repairs.values().forEach(SegmentRepair::close);
-                    open.close();
-                });
+        loop.stop(() -> {
+            transfer.close();
+            repairs.values().forEach(SegmentRepair::close);
+            open.close();
+        });
     }
 }

@@ -51,12 +51,7 @@ final class Founding {
      * @param settings names the nodes that found the group
      * @param onFounded called once with the founders
      */
-    Founding(
-            String self,
-            RaftSettings settings,
-            ReplicaLink link,
-            RaftTasks tasks,
-            Consumer<GroupMembers> onFounded) {
+    Founding(String self, RaftSettings settings, ReplicaLink link, RaftTasks tasks, Consumer<GroupMembers> onFounded) {
         this.self = self;
         this.settings = settings;
         this.link = link;
@@ -92,8 +87,7 @@ final class Founding {
             }
         } else if (founders.isPresent()) {
             tell(sender, founders.get());
-        } else if (!settings.founders()
-                .containsAll(List.of(settings.node(), Member.node(sender)))) {
+        } else if (!settings.founders().containsAll(List.of(settings.node(), Member.node(sender)))) {
             return;
         } else if (envelope.kind() == Kind.PROMISED) {
             promised(sender);

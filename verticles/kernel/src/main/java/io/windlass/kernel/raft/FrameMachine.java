@@ -103,11 +103,7 @@ final class FrameMachine implements StateMachine, InternalCommitAware {
 
     private void deliver(FrameOperation operation, LogFrameHeader header) throws IOException {
         Proposal events =
-                new Proposal(
-                        header.firstSequence(),
-                        header.timeNanos(),
-                        header.count(),
-                        tail.payload(operation));
+                new Proposal(header.firstSequence(), header.timeNanos(), header.count(), tail.payload(operation));
         int work = leadership.decides() ? 0 : header.length();
         notices.add(listener -> listener.committed(header.term(), events, operation.place()), work);
     }

@@ -43,18 +43,15 @@ final class FrameOperation {
 
     /** An entry found on disk. */
     static FrameOperation restored(LogFrameHeader header, FrameLocation place) {
-        FrameOperation operation =
-                new FrameOperation(header.kind(), header.decidedTerm(), Optional.empty());
+        FrameOperation operation = new FrameOperation(header.kind(), header.decidedTerm(), Optional.empty());
         operation.stored(header, place);
         return operation;
     }
 
     /** A complete frame with its header, as received from another member. */
     static FrameOperation whole(LogFrameHeader header, byte[] payload) {
-        Proposal content =
-                new Proposal(header.firstSequence(), header.timeNanos(), header.count(), payload);
-        FrameOperation operation =
-                new FrameOperation(header.kind(), header.decidedTerm(), Optional.of(content));
+        Proposal content = new Proposal(header.firstSequence(), header.timeNanos(), header.count(), payload);
+        FrameOperation operation = new FrameOperation(header.kind(), header.decidedTerm(), Optional.of(content));
         operation.header = Optional.of(header);
         return operation;
     }

@@ -81,27 +81,25 @@ final class FrameStore implements RaftStore {
 
     @Override
     public void persistAndFlushTerm(RaftTermPersistentState term) throws IOException {
-        String vote = term.getVotedFor() == null ? "" : term.getVotedFor().getId().toString();
+        String vote =
+                term.getVotedFor() == null ? "" : term.getVotedFor().getId().toString();
         save(saved.withTerm(term.getTerm(), vote));
     }
 
     @Override
     public void persistLogEntries(List<LogEntry> entries) throws IOException {
-        guarded(
-                () -> {
-                    for (LogEntry entry : entries) {
-                        append(entry);
-                    }
-                });
+        guarded(() -> {
+            for (LogEntry entry : entries) {
+                append(entry);
+            }
+        });
     }
 
     @Override
     public void persistSnapshotChunk(SnapshotChunk chunk) throws IOException {
         long sequence = (Long) chunk.getOperation();
         GroupMembers members = GroupMembers.of(chunk.getGroupMembersView());
-        save(
-                saved.withSnapshot(
-                        new LogPosition(chunk.getIndex(), chunk.getTerm(), sequence, members)));
+        save(saved.withSnapshot(new LogPosition(chunk.getIndex(), chunk.getTerm(), sequence, members)));
         log.forgetUntil(saved.older().index());
         tail.forgetUntil(saved.older().index());
     }
@@ -135,19 +133,17 @@ final class FrameStore implements RaftStore {
 
     private void append(LogEntry entry) throws IOException {
         FrameOperation operation = FrameOperation.of(entry);
-        LogFrameHeader header =
-                operation.headerFor(entry.getIndex(), entry.getTerm(), commitIndex.getAsLong());
+        LogFrameHeader header = operation.headerFor(entry.getIndex(), entry.getTerm(), commitIndex.getAsLong());
         operation.stored(header, log.append(header, operation.payload()));
         tail.add(operation);
         unsyncedBytes += header.length();
     }
 
     private void save(ReplicaRecord next) throws IOException {
-        guarded(
-                () -> {
-                    next.save(disk, directory);
-                    saved = next;
-                });
+        guarded(() -> {
+            next.save(disk, directory);
+            saved = next;
+        });
     }
 
     private void guarded(DiskStep step) throws IOException {

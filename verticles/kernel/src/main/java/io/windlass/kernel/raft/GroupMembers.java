@@ -26,8 +26,7 @@ record GroupMembers(long index, List<String> all, List<String> voting) {
     }
 
     static GroupMembers of(RaftGroupMembersView view) {
-        return new GroupMembers(
-                view.getLogIndex(), ids(view.getMembers()), ids(view.getVotingMembers()));
+        return new GroupMembers(view.getLogIndex(), ids(view.getMembers()), ids(view.getVotingMembers()));
     }
 
     /** The same members as of another entry. */

@@ -47,12 +47,7 @@ final class HandOver {
      * @param onLeft called when the transfer ends or is abandoned, so that a member that still
      *     leads can resume
      */
-    HandOver(
-            RaftTasks tasks,
-            Leadership leadership,
-            Predicate<String> isWrong,
-            LongSupplier now,
-            Runnable onLeft) {
+    HandOver(RaftTasks tasks, Leadership leadership, Predicate<String> isWrong, LongSupplier now, Runnable onLeft) {
         this.tasks = tasks;
         this.leadership = leadership;
         this.isWrong = isWrong;
@@ -63,16 +58,13 @@ final class HandOver {
     /** Starts a transfer if this member decides and another is nearly up to date. */
     void begin(RaftNode node, Optional<String> to) {
         RaftConsensus.watch(
-                node.getReport()
-                        .thenAccept(
-                                answer -> {
-                                    boolean isOneNear =
-                                            next(answer.getResult(), to, NEAR).isPresent();
-                                    if (leadership.decides() && isOneNear) {
-                                        leadership.refused();
-                                        look(node, to, STEPS_MAX);
-                                    }
-                                }),
+                node.getReport().thenAccept(answer -> {
+                    boolean isOneNear = next(answer.getResult(), to, NEAR).isPresent();
+                    if (leadership.decides() && isOneNear) {
+                        leadership.refused();
+                        look(node, to, STEPS_MAX);
+                    }
+                }),
                 problem -> {});
     }
 
@@ -92,23 +84,19 @@ final class HandOver {
             return;
         }
         RaftConsensus.watch(
-                node.getReport()
-                        .thenAccept(
-                                answer -> {
-                                    Optional<RaftEndpoint> next = settled(answer.getResult(), to);
-                                    if (next.isPresent()) {
-                                        transfer(node, next.get());
-                                    } else {
-                                        tasks.after(STEP_NANOS, () -> look(node, to, steps - 1));
-                                    }
-                                }),
+                node.getReport().thenAccept(answer -> {
+                    Optional<RaftEndpoint> next = settled(answer.getResult(), to);
+                    if (next.isPresent()) {
+                        transfer(node, next.get());
+                    } else {
+                        tasks.after(STEP_NANOS, () -> look(node, to, steps - 1));
+                    }
+                }),
                 problem -> onLeft.run());
     }
 
     private void transfer(RaftNode node, RaftEndpoint next) {
-        RaftConsensus.watch(
-                node.transferLeadership(next).thenAccept(done -> onLeft.run()),
-                problem -> onLeft.run());
+        RaftConsensus.watch(node.transferLeadership(next).thenAccept(done -> onLeft.run()), problem -> onLeft.run());
     }
 
     /** Finds the member that has every entry, once all entries have committed. */

@@ -33,7 +33,8 @@ public record IncomingState(Disk disk, LogSettings own) {
                 disk.replace(cleared, new byte[] {1});
             }
             for (String path : files(log(), Set.of(record, cleared))) {
-                disk.move(path, own.directory() + path.substring(log().directory().length()));
+                disk.move(
+                        path, own.directory() + path.substring(log().directory().length()));
             }
             disk.move(record, ownRecord);
         }

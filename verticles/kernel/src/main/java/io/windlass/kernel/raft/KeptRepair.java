@@ -71,10 +71,7 @@ final class KeptRepair implements Closeable {
     /** The other node has dropped the events before its snapshot that none of its files has. */
     private void offered(StateOffer offer) throws IOException {
         Loaded snapshot = Loaded.decode(offer.manifest());
-        KeptFiles kept =
-                offer.catalog().length == 0
-                        ? KeptFiles.NONE
-                        : KeptFiles.decode(log, offer.catalog());
+        KeptFiles kept = offer.catalog().length == 0 ? KeptFiles.NONE : KeptFiles.decode(log, offer.catalog());
         List<KeptFiles.Entry> sources = new ArrayList<>(kept.files());
         sources.addAll(segments(snapshot));
         sources.removeIf(one -> one.end() <= file.first() || one.first() >= file.end());
@@ -89,10 +86,9 @@ final class KeptRepair implements Closeable {
         List<KeptFiles.Entry> segments = new ArrayList<>();
         List<History.Begin> begins = snapshot.segments();
         for (int i = 0; i < begins.size(); i++) {
-            long end =
-                    i + 1 < begins.size()
-                            ? begins.get(i + 1).firstSequence()
-                            : snapshot.from().sequence() + 1;
+            long end = i + 1 < begins.size()
+                    ? begins.get(i + 1).firstSequence()
+                    : snapshot.from().sequence() + 1;
             History.Begin begin = begins.get(i);
             segments.add(new KeptFiles.Entry(begin.segment(), begin.firstSequence(), end, 0, 0));
         }
@@ -107,15 +103,13 @@ final class KeptRepair implements Closeable {
         long source = refill.source().name();
         LogSettings place = kept.find(source).isPresent() ? KeptFiles.beside(log) : log;
         String name = place.path(source).substring(log.directory().length());
-        fetch(
-                Donor.pieceRequest(name, refill.offset(), length),
-                piece -> {
-                    if (refill.take(piece)) {
-                        copy(kept, refill, draft);
-                    } else {
-                        finish(draft);
-                    }
-                });
+        fetch(Donor.pieceRequest(name, refill.offset(), length), piece -> {
+            if (refill.take(piece)) {
+                copy(kept, refill, draft);
+            } else {
+                finish(draft);
+            }
+        });
     }
 
     private void finish(DiskDraft draft) throws IOException {
@@ -126,25 +120,15 @@ final class KeptRepair implements Closeable {
     }
 
     private void fetch(byte[] request, Taker receiver) {
-        fetcher.fetch(
-                node,
-                "",
-                request,
-                answer -> {
-                    try {
-                        receiver.take(
-                                answer.orElseThrow(() -> new IOException("it has sent no data")));
-                    } catch (IOException | RuntimeException e) {
-                        LOG.warn(
-                                "partition {} cannot repair {} from node {}: {}",
-                                log.partition(),
-                                path,
-                                node,
-                                e.getMessage());
-                        close();
-                        begin();
-                    }
-                });
+        fetcher.fetch(node, "", request, answer -> {
+            try {
+                receiver.take(answer.orElseThrow(() -> new IOException("it has sent no data")));
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("partition {} cannot repair {} from node {}: {}", log.partition(), path, node, e.getMessage());
+                close();
+                begin();
+            }
+        });
     }
 
     private interface Taker {

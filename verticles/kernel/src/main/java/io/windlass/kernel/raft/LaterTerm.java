@@ -34,9 +34,7 @@ final class LaterTerm {
 
     /** Returns the message to pass to MicroRaft, whose current term is {@code term}. */
     RaftMessage in(int term, RaftMessage message) {
-        if (!(message instanceof PreVoteResponse refusal)
-                || refusal.isGranted()
-                || refusal.getTerm() <= term + 1) {
+        if (!(message instanceof PreVoteResponse refusal) || refusal.isGranted() || refusal.getTerm() <= term + 1) {
             return message;
         }
         refusals++;

@@ -69,23 +69,21 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks) {
             RaftNodeReportListener listener) {
         Random random = new Random(world.entropy().next());
         ElectionTimes times = new ElectionTimes(tasks, random);
-        RaftNode node =
-                RaftNode.newBuilder()
-                        .setGroupId(group())
-                        .setConfig(config(entries.size()))
-                        .setExecutor(times)
-                        .setTransport(transport)
-                        .setStateMachine(machine)
-                        .setStore(store)
-                        .setRandom(random)
-                        .setClock(new ScaledClock(world.clock()))
-                        .setRaftNodeReportListener(
-                                report -> {
-                                    times.heard(report);
-                                    listener.accept(report);
-                                })
-                        .setRestoredState(RestoredReplica.of(record, entries))
-                        .build();
+        RaftNode node = RaftNode.newBuilder()
+                .setGroupId(group())
+                .setConfig(config(entries.size()))
+                .setExecutor(times)
+                .setTransport(transport)
+                .setStateMachine(machine)
+                .setStore(store)
+                .setRandom(random)
+                .setClock(new ScaledClock(world.clock()))
+                .setRaftNodeReportListener(report -> {
+                    times.heard(report);
+                    listener.accept(report);
+                })
+                .setRestoredState(RestoredReplica.of(record, entries))
+                .build();
         keepOneEntry(node);
         return node;
     }

@@ -13,8 +13,6 @@ record LogPosition(long index, int term, long sequence, GroupMembers members) {
 
     /** The same position in the log of another group. */
     LogPosition with(GroupMembers others) {
-        return index == 0
-                ? this
-                : new LogPosition(index, term, sequence, others.asOf(members.index()));
+        return index == 0 ? this : new LogPosition(index, term, sequence, others.asOf(members.index()));
     }
 }

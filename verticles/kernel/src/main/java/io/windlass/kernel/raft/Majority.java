@@ -39,8 +39,7 @@ final class Majority {
     }
 
     /** Returns the responses that the library gets in place of {@code response}. */
-    List<AppendEntriesSuccessResponse> count(
-            AppendEntriesSuccessResponse response, Collection<RaftEndpoint> voters) {
+    List<AppendEntriesSuccessResponse> count(AppendEntriesSuccessResponse response, Collection<RaftEndpoint> voters) {
         boolean isEven = voters.size() >= VOTERS_MIN && voters.size() % 2 == 0;
         if (!isEven || !voters.contains(response.getSender())) {
             return List.of(response);

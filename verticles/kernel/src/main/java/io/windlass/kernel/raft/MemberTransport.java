@@ -63,10 +63,9 @@ final class MemberTransport implements Transport {
                 supply.sendInsteadOf(snapshot, receiver);
                 return;
             }
-            Optional<RaftMessage> told =
-                    message instanceof AppendEntriesFailureResponse refusal
-                            ? appends.refusal(refusal)
-                            : Optional.of(message);
+            Optional<RaftMessage> told = message instanceof AppendEntriesFailureResponse refusal
+                    ? appends.refusal(refusal)
+                    : Optional.of(message);
             if (told.isPresent()) {
                 link.send(Member.node(receiver), writer.write(told.get(), receiver));
             }

@@ -85,8 +85,10 @@ final class Membership {
         if (leadership.decides()) {
             lead(node);
         } else if (!hasVote(node) || mayBeRemoved()) {
-            byte[] message =
-                    new Envelope(Kind.JOIN, self, "").open(8).u64(applied.getAsLong()).toBytes();
+            byte[] message = new Envelope(Kind.JOIN, self, "")
+                    .open(8)
+                    .u64(applied.getAsLong())
+                    .toBytes();
             settings.others().forEach(name -> link.send(name, List.of(message)));
         }
         tasks.after(PERIOD_NANOS, () -> ask(node));
@@ -117,17 +119,15 @@ final class Membership {
      */
     void remove(RaftNode node, String name, Consumer<Boolean> onDone) {
         RaftGroupMembers members = node.getCommittedMembers();
-        Optional<RaftEndpoint> member =
-                members.getMembers().stream().filter(one -> node(one).equals(name)).findFirst();
+        Optional<RaftEndpoint> member = members.getMembers().stream()
+                .filter(one -> node(one).equals(name))
+                .findFirst();
         if (member.isEmpty()) {
             onDone.accept(true);
             return;
         }
         RaftConsensus.watch(
-                node.changeMembership(
-                                member.get(),
-                                MembershipChangeMode.REMOVE_MEMBER,
-                                members.getLogIndex())
+                node.changeMembership(member.get(), MembershipChangeMode.REMOVE_MEMBER, members.getLogIndex())
                         .thenAccept(done -> remove(node, name, onDone)),
                 problem -> onDone.accept(false));
     }
@@ -141,22 +141,18 @@ final class Membership {
     private boolean mayBeRemoved() {
         return settings.placement()
                 .wanted()
-                .filter(
-                        wanted ->
-                                leadership.leader().isEmpty()
-                                        || !wanted.nodes().contains(settings.node()))
+                .filter(wanted ->
+                        leadership.leader().isEmpty() || !wanted.nodes().contains(settings.node()))
                 .isPresent();
     }
 
     private void inspect(RaftNode node, Consumer<RaftNodeReport> reader) {
         RaftConsensus.watch(
-                node.getReport()
-                        .thenAccept(
-                                answer -> {
-                                    if (leadership.decides()) {
-                                        reader.accept(answer.getResult());
-                                    }
-                                }),
+                node.getReport().thenAccept(answer -> {
+                    if (leadership.decides()) {
+                        reader.accept(answer.getResult());
+                    }
+                }),
                 problem -> {});
     }
 
@@ -171,9 +167,7 @@ final class Membership {
         // A founder may have been removed before it got an entry, and MicroRaft never admits one
         // again.
         boolean wasMember = has > 0 || report.getInitialMembers().getMembers().contains(member);
-        if (wanted.isPresent()
-                && !members.getMembers().contains(member)
-                && (wasMember || !isWanted)) {
+        if (wanted.isPresent() && !members.getMembers().contains(member) && (wasMember || !isWanted)) {
             departure.announce(id, report.getTerm().getTerm(), report.getLog().getCommitIndex());
         } else if (isWanted) {
             admit(node, report, member, has);
@@ -182,34 +176,27 @@ final class Membership {
 
     private static void admit(RaftNode node, RaftNodeReport report, RaftEndpoint member, long has) {
         RaftGroupMembers members = report.getCommittedMembers();
-        Optional<RaftEndpoint> earlier =
-                members.getMembers().stream()
-                        .filter(other -> node(other).equals(node(member)))
-                        .filter(other -> !other.equals(member))
-                        .findFirst();
+        Optional<RaftEndpoint> earlier = members.getMembers().stream()
+                .filter(other -> node(other).equals(node(member)))
+                .filter(other -> !other.equals(member))
+                .findFirst();
         if (earlier.isPresent()) {
             change(node, earlier.get(), MembershipChangeMode.REMOVE_MEMBER);
         } else if (!members.getMembers().contains(member)) {
             change(node, member, MembershipChangeMode.ADD_LEARNER);
-        } else if (!votes(members, member)
-                && has >= members.getLogIndex()
-                && isNear(report, member)) {
+        } else if (!votes(members, member) && has >= members.getLogIndex() && isNear(report, member)) {
             change(node, member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
         }
     }
 
     private void lead(RaftNode node) {
-        inspect(
-                node,
-                report -> {
-                    Lead lead = describe(report);
-                    settings.placement().leads(Optional.of(lead));
-                    if (report.getStatus() == RaftNodeStatus.ACTIVE) {
-                        settings.placement()
-                                .wanted()
-                                .ifPresent(wanted -> shed(node, report, wanted, lead));
-                    }
-                });
+        inspect(node, report -> {
+            Lead lead = describe(report);
+            settings.placement().leads(Optional.of(lead));
+            if (report.getStatus() == RaftNodeStatus.ACTIVE) {
+                settings.placement().wanted().ifPresent(wanted -> shed(node, report, wanted, lead));
+            }
+        });
     }
 
     private static Lead describe(RaftNodeReport report) {
@@ -230,20 +217,14 @@ final class Membership {
     /** Removes one member that is not wanted: learners first, then the furthest behind. */
     private void shed(RaftNode node, RaftNodeReport report, Wanted wanted, Lead lead) {
         RaftGroupMembers members = report.getCommittedMembers();
-        Optional<RaftEndpoint> surplus =
-                members.getMembers().stream()
-                        .filter(
-                                one ->
-                                        !wanted.nodes().contains(node(one))
-                                                && !one.getId().equals(self))
-                        .min(
-                                Comparator.<RaftEndpoint, Boolean>comparing(
-                                                one -> votes(members, one))
-                                        .thenComparingLong(one -> matched(report, one)));
+        Optional<RaftEndpoint> surplus = members.getMembers().stream()
+                .filter(one ->
+                        !wanted.nodes().contains(node(one)) && !one.getId().equals(self))
+                .min(Comparator.<RaftEndpoint, Boolean>comparing(one -> votes(members, one))
+                        .thenComparingLong(one -> matched(report, one)));
         boolean isReplaced = lead.voters().containsAll(wanted.nodes());
         if (surplus.isPresent()) {
-            if (!votes(members, surplus.get())
-                    || (isReplaced && worksWithout(report, surplus.get()))) {
+            if (!votes(members, surplus.get()) || (isReplaced && worksWithout(report, surplus.get()))) {
                 change(node, surplus.get(), MembershipChangeMode.REMOVE_MEMBER);
             }
         } else if (isReplaced && !wanted.nodes().contains(settings.node())) {
@@ -254,11 +235,10 @@ final class Membership {
     /** Whether most of the other voters are connected and have nearly everything. */
     private boolean worksWithout(RaftNodeReport report, RaftEndpoint member) {
         Collection<RaftEndpoint> voters = report.getCommittedMembers().getVotingMembers();
-        long followers =
-                voters.stream()
-                        .filter(one -> !one.equals(member) && !one.getId().equals(self))
-                        .filter(one -> link.isReachable(node(one)) && isNear(report, one))
-                        .count();
+        long followers = voters.stream()
+                .filter(one -> !one.equals(member) && !one.getId().equals(self))
+                .filter(one -> link.isReachable(node(one)) && isNear(report, one))
+                .count();
         return 1 + followers > (voters.size() - 1) / 2;
     }
 

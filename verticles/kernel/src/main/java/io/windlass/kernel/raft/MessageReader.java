@@ -36,23 +36,23 @@ final class MessageReader {
         return switch (envelope.kind()) {
             case APPEND -> append(sender, term, bytes, source);
             case APPENDED ->
-                    MODELS.createAppendEntriesSuccessResponseBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setLastLogIndex(source.u64())
-                            .setQuerySequenceNumber(source.u64())
-                            .setFlowControlSequenceNumber(source.u64())
-                            .build();
+                MODELS.createAppendEntriesSuccessResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogIndex(source.u64())
+                        .setQuerySequenceNumber(source.u64())
+                        .setFlowControlSequenceNumber(source.u64())
+                        .build();
             case REFUSED ->
-                    MODELS.createAppendEntriesFailureResponseBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setExpectedNextIndex(source.u64())
-                            .setQuerySequenceNumber(source.u64())
-                            .setFlowControlSequenceNumber(source.u64())
-                            .build();
+                MODELS.createAppendEntriesFailureResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setExpectedNextIndex(source.u64())
+                        .setQuerySequenceNumber(source.u64())
+                        .setFlowControlSequenceNumber(source.u64())
+                        .build();
             default -> election(envelope.kind(), sender, term, source);
         };
     }
@@ -60,44 +60,44 @@ final class MessageReader {
     private RaftMessage election(Envelope.Kind kind, RaftEndpoint sender, int term, Source source) {
         return switch (kind) {
             case VOTE ->
-                    MODELS.createVoteRequestBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setLastLogTerm(source.u32())
-                            .setLastLogIndex(source.u64())
-                            .setSticky(source.u8() == 1)
-                            .build();
+                MODELS.createVoteRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(source.u32())
+                        .setLastLogIndex(source.u64())
+                        .setSticky(source.u8() == 1)
+                        .build();
             case VOTED ->
-                    MODELS.createVoteResponseBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setGranted(source.u8() == 1)
-                            .build();
+                MODELS.createVoteResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setGranted(source.u8() == 1)
+                        .build();
             case PRE_VOTE ->
-                    MODELS.createPreVoteRequestBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setLastLogTerm(source.u32())
-                            .setLastLogIndex(source.u64())
-                            .build();
+                MODELS.createPreVoteRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(source.u32())
+                        .setLastLogIndex(source.u64())
+                        .build();
             case PRE_VOTED ->
-                    MODELS.createPreVoteResponseBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setGranted(source.u8() == 1)
-                            .build();
+                MODELS.createPreVoteResponseBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setGranted(source.u8() == 1)
+                        .build();
             case ELECT ->
-                    MODELS.createTriggerLeaderElectionRequestBuilder()
-                            .setGroupId(group)
-                            .setSender(sender)
-                            .setTerm(term)
-                            .setLastLogTerm(source.u32())
-                            .setLastLogIndex(source.u64())
-                            .build();
+                MODELS.createTriggerLeaderElectionRequestBuilder()
+                        .setGroupId(group)
+                        .setSender(sender)
+                        .setTerm(term)
+                        .setLastLogTerm(source.u32())
+                        .setLastLogIndex(source.u64())
+                        .build();
             default -> throw new Invariant("not a message of the library: " + kind);
         };
     }

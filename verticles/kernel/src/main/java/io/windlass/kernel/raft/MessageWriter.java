@@ -57,7 +57,8 @@ final class MessageWriter {
 
     private List<byte[]> append(AppendEntriesRequest append, String receiver) throws IOException {
         List<byte[]> parts = new ArrayList<>();
-        parts.add(AppendHead.of(append).write(open(Kind.APPEND, append, receiver)).toBytes());
+        parts.add(
+                AppendHead.of(append).write(open(Kind.APPEND, append, receiver)).toBytes());
         int bytes = 0;
         for (LogEntry entry : append.getLogEntries()) {
             if (bytes >= FRAME_BYTES) {
@@ -91,19 +92,16 @@ final class MessageWriter {
         } else if (message instanceof VoteResponse voted) {
             return open(Kind.VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
         } else if (message instanceof PreVoteRequest vote) {
-            return last(
-                    Kind.PRE_VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver);
+            return last(Kind.PRE_VOTE, vote, vote.getLastLogTerm(), vote.getLastLogIndex(), receiver);
         } else if (message instanceof PreVoteResponse voted) {
             return open(Kind.PRE_VOTED, voted, receiver).u8(voted.isGranted() ? 1 : 0);
         } else if (message instanceof TriggerLeaderElectionRequest elect) {
-            return last(
-                    Kind.ELECT, elect, elect.getLastLogTerm(), elect.getLastLogIndex(), receiver);
+            return last(Kind.ELECT, elect, elect.getLastLogTerm(), elect.getLastLogIndex(), receiver);
         }
         throw new Invariant("a message that is never sent: " + message.getClass());
     }
 
-    private static Sink last(
-            Kind kind, RaftMessage message, int lastTerm, long lastIndex, String receiver) {
+    private static Sink last(Kind kind, RaftMessage message, int lastTerm, long lastIndex, String receiver) {
         return open(kind, message, receiver).u32(lastTerm).u64(lastIndex);
     }
 

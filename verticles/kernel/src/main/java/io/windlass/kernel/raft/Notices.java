@@ -51,11 +51,10 @@ final class Notices {
      * made before receiving it.
      */
     void addThen(Consumer<Listener> notice, Runnable heard) {
-        add(
-                told -> {
-                    notice.accept(told);
-                    tasks.enter(heard);
-                });
+        add(told -> {
+            notice.accept(told);
+            tasks.enter(heard);
+        });
     }
 
     void add(Consumer<Listener> notice) {
@@ -88,10 +87,9 @@ final class Notices {
             return;
         }
         waiting = new ArrayList<>();
-        partitionLoop.execute(
-                () -> {
-                    batch.forEach(notice -> notice.accept(listener));
-                    behind.run();
-                });
+        partitionLoop.execute(() -> {
+            batch.forEach(notice -> notice.accept(listener));
+            behind.run();
+        });
     }
 }

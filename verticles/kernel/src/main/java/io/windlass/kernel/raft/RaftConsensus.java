@@ -83,10 +83,7 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void confirm(Consumer<Boolean> onDone) {
-        tasks.enter(
-                () ->
-                        replica.ifPresentOrElse(
-                                running -> running.confirm(onDone), () -> deny(onDone)));
+        tasks.enter(() -> replica.ifPresentOrElse(running -> running.confirm(onDone), () -> deny(onDone)));
     }
 
     @Override
@@ -101,10 +98,7 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void remove(String node, Consumer<Boolean> onDone) {
-        tasks.enter(
-                () ->
-                        replica.ifPresentOrElse(
-                                running -> running.remove(node, onDone), () -> deny(onDone)));
+        tasks.enter(() -> replica.ifPresentOrElse(running -> running.remove(node, onDone), () -> deny(onDone)));
     }
 
     @Override
@@ -153,10 +147,10 @@ public final class RaftConsensus implements Consensus {
         member = record.member();
         exchange = files.add(new FileExchange(member, world, settings, this::copied));
         hint = files.add(CommitHint.open(world.disk(), directory));
-        hintedIndex = Math.max(from.index(), Math.max(hint.read(), record.newer().index()));
+        hintedIndex =
+                Math.max(from.index(), Math.max(hint.read(), record.newer().index()));
         LogStart start = RaftRecovery.from(from, record.older());
-        LogRecovery reading =
-                new LogRecovery(world.disk().waiting(), settings.log(), hintedIndex, start);
+        LogRecovery reading = new LogRecovery(world.disk().waiting(), settings.log(), hintedIndex, start);
         Tail tail = new Tail(files.add(new LogReader(world.disk(), settings.log())));
         recovery = files.add(new RaftRecovery(reading, from, record.older(), tail, notices));
         readOn(record, tail);
@@ -185,28 +179,13 @@ public final class RaftConsensus implements Consensus {
         log = files.add(new SegmentedLog(world.disk(), settings.log(), end));
         tail.recovered(end.index());
         tail.places(log::track);
-        LogFeed feed =
-                files.add(new LogFeed(world.disk(), settings.log(), MessageWriter.FRAME_BYTES));
-        FrameStore store =
-                new FrameStore(
-                        world, notices, settings, log, tail, record, this::applied, this::fail);
+        LogFeed feed = files.add(new LogFeed(world.disk(), settings.log(), MessageWriter.FRAME_BYTES));
+        FrameStore store = new FrameStore(world, notices, settings, log, tail, record, this::applied, this::fail);
         notices.add(Listener::recovered);
-        RaftMember running =
-                new RaftMember(
-                        new Library(world, settings, tasks),
-                        store,
-                        tail,
-                        feed,
-                        new Leadership(notices),
-                        notices,
-                        this::fail);
-        Founding begin =
-                new Founding(
-                        member,
-                        settings,
-                        world.link(),
-                        tasks,
-                        founders -> orFail(() -> founded(store, running, founders)));
+        RaftMember running = new RaftMember(
+                new Library(world, settings, tasks), store, tail, feed, new Leadership(notices), notices, this::fail);
+        Founding begin = new Founding(
+                member, settings, world.link(), tasks, founders -> orFail(() -> founded(store, running, founders)));
         founding = Optional.of(begin);
         world.link().open((node, bytes) -> tasks.enter(() -> orFail(() -> received(bytes))));
         if (record.isFounded()) {
@@ -217,8 +196,7 @@ public final class RaftConsensus implements Consensus {
         }
     }
 
-    private void founded(FrameStore store, RaftMember running, GroupMembers founders)
-            throws IOException {
+    private void founded(FrameStore store, RaftMember running, GroupMembers founders) throws IOException {
         store.found(founders);
         take(running);
     }
@@ -242,11 +220,9 @@ public final class RaftConsensus implements Consensus {
         }
     }
 
-    private void received(RaftMember running, Envelope envelope, byte[] bytes, Source source)
-            throws IOException {
+    private void received(RaftMember running, Envelope envelope, byte[] bytes, Source source) throws IOException {
         switch (envelope.kind()) {
-            case FETCH ->
-                    running.committedEnd().ifPresent(end -> exchange.serve(envelope, source, end));
+            case FETCH -> running.committedEnd().ifPresent(end -> exchange.serve(envelope, source, end));
             case FETCHED -> exchange.answered(source);
             case EXPIRED -> {
                 // The message may be late, and this member further by now.
@@ -272,11 +248,10 @@ public final class RaftConsensus implements Consensus {
      */
     @SuppressWarnings("FutureReturnValueIgnored")
     static void watch(CompletableFuture<?> future, Consumer<Throwable> onProblem) {
-        future.exceptionally(
-                problem -> {
-                    onProblem.accept(problem);
-                    return null;
-                });
+        future.exceptionally(problem -> {
+            onProblem.accept(problem);
+            return null;
+        });
     }
 
     private void afterTasks() {
@@ -324,9 +299,7 @@ public final class RaftConsensus implements Consensus {
     private DiskPressure pressure() throws IOException {
         DiskPressure ofDisk = world.disk().pressure();
         long needed = (RESERVED_FRAMES + 1L) * settings.log().frameBytesMax();
-        return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed
-                ? DiskPressure.HIGH
-                : ofDisk;
+        return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed ? DiskPressure.HIGH : ofDisk;
     }
 
     private void fail(Throwable cause) {
@@ -335,8 +308,7 @@ public final class RaftConsensus implements Consensus {
         }
         failed = true;
         close();
-        Optional<Long> damaged =
-                cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
+        Optional<Long> damaged = cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
         if (damaged.isPresent() && settings.nodes().size() > 1) {
             replica.ifPresent(any -> notices.add(Listener::refused));
             notices.add(listener -> repairThenFail(damaged.get(), cause, listener));
@@ -352,17 +324,11 @@ public final class RaftConsensus implements Consensus {
     private void repairThenFail(long segment, Throwable damage, Listener listener) {
         FileExchange last = new FileExchange(member, world, settings, offer -> {});
         last.listenAlone(hintedIndex);
-        last.repair(
-                segment,
-                hintedIndex,
-                isRepaired -> {
-                    last.close();
-                    world.link().close();
-                    listener.failed(
-                            isRepaired
-                                    ? new FilesReplacedException("it has repaired its log")
-                                    : damage);
-                });
+        last.repair(segment, hintedIndex, isRepaired -> {
+            last.close();
+            world.link().close();
+            listener.failed(isRepaired ? new FilesReplacedException("it has repaired its log") : damage);
+        });
     }
 
     private void orFail(DiskStep step) {

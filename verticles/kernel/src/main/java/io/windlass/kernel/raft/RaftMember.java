@@ -71,29 +71,17 @@ final class RaftMember {
         this.onError = onError;
         this.reader = new MessageReader(library.group());
         this.confirmations =
-                new Confirmations(
-                        store.saved().member(),
-                        library.link(),
-                        library.tasks(),
-                        leadership,
-                        notices);
+                new Confirmations(store.saved().member(), library.link(), library.tasks(), leadership, notices);
         this.departure = new Departure(library, store::saved, tail, onError);
-        this.membership =
-                new Membership(
-                        store.saved().member(),
-                        library,
-                        leadership,
-                        departure,
-                        this::appliedIndex,
-                        () -> handOver(Optional.empty()));
+        this.membership = new Membership(
+                store.saved().member(),
+                library,
+                leadership,
+                departure,
+                this::appliedIndex,
+                () -> handOver(Optional.empty()));
         this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
-        this.handOver =
-                new HandOver(
-                        library.tasks(),
-                        leadership,
-                        clocks::isWrong,
-                        library::millis,
-                        this::resume);
+        this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, this::resume);
         this.digests = library.digests(store.saved().member());
         this.laggards = new Laggards(library.world().clock());
         this.laterTerm = new LaterTerm(library.group());
@@ -105,34 +93,14 @@ final class RaftMember {
         ReplicaRecord record = store.saved();
         FrameGate gate = new FrameGate(record.older().sequence() + 1);
         machine = new FrameMachine(tail, gate, deliveredIndex, notices, leadership, onError);
-        appends =
-                new Appends(
-                        tail,
-                        machine,
-                        store::saved,
-                        () -> library.tasks().execute(this::startAgain));
+        appends = new Appends(tail, machine, store::saved, () -> library.tasks().execute(this::startAgain));
         writer = new MessageWriter(tail);
-        supply =
-                new Supply(
-                        record.member(),
-                        feed,
-                        tail,
-                        writer,
-                        library,
-                        this::appliedIndex,
-                        this::isVoter);
+        supply = new Supply(record.member(), feed, tail, writer, library, this::appliedIndex, this::isVoter);
         majority = new Majority();
         MemberTransport transport =
-                new MemberTransport(
-                        library.link(), writer, supply, appends, clocks, silentLeader, onError);
-        node =
-                library.node(
-                        record,
-                        tail.entries(record.founders().index()),
-                        machine,
-                        store,
-                        transport,
-                        leadership::heard);
+                new MemberTransport(library.link(), writer, supply, appends, clocks, silentLeader, onError);
+        node = library.node(
+                record, tail.entries(record.founders().index()), machine, store, transport, leadership::heard);
         RaftConsensus.watch(node.start(), onError);
         membership.ask(node);
     }
@@ -155,13 +123,14 @@ final class RaftMember {
     /** Whether the log has the committed entry with this index and term. */
     boolean has(long index, int term) {
         return appliedIndex() >= index
-                || tail.frame(index).filter(frame -> frame.header().term() == term).isPresent();
+                || tail.frame(index)
+                        .filter(frame -> frame.header().term() == term)
+                        .isPresent();
     }
 
     /** The end of what other members may copy; empty if nothing has committed. */
     Optional<CommittedEnd> committedEnd() {
-        return tail.frame(Math.min(appliedIndex(), tail.durableIndex()))
-                .map(frame -> CommittedEnd.of(frame, record()));
+        return tail.frame(Math.min(appliedIndex(), tail.durableIndex())).map(frame -> CommittedEnd.of(frame, record()));
     }
 
     /** Appends a frame, unless a notice that the partition lost leadership is on its way. */
@@ -251,8 +220,7 @@ final class RaftMember {
             if (!departure.isRemovedBy(append)) {
                 take(append);
             }
-        } else if (message instanceof AppendEntriesFailureResponse refusal
-                && refusal.getTerm() <= leadership.term()) {
+        } else if (message instanceof AppendEntriesFailureResponse refusal && refusal.getTerm() <= leadership.term()) {
             refused(refusal);
         } else if (message instanceof AppendEntriesSuccessResponse response) {
             succeeded(response);
@@ -308,8 +276,7 @@ final class RaftMember {
 
     private void matched(AppendEntriesSuccessResponse response) {
         supply.matched(response);
-        majority.count(response, node.getEffectiveMembers().getVotingMembers())
-                .forEach(node::handle);
+        majority.count(response, node.getEffectiveMembers().getVotingMembers()).forEach(node::handle);
     }
 
     private void refused(AppendEntriesFailureResponse refusal) throws IOException {

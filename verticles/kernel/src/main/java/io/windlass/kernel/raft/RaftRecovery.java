@@ -102,8 +102,7 @@ final class RaftRecovery implements Closeable {
     }
 
     /** A change of members is needed by the library itself, so it keeps its bytes. */
-    private static FrameOperation restored(
-            LogFrameHeader header, ByteBuffer payload, FrameLocation place) {
+    private static FrameOperation restored(LogFrameHeader header, ByteBuffer payload, FrameLocation place) {
         if (header.kind() != LogFrameHeader.Kind.MEMBERS) {
             return FrameOperation.restored(header, place);
         }
@@ -122,12 +121,7 @@ final class RaftRecovery implements Closeable {
         LogFrameHeader header = frame.header();
         deliveredIndex = header.index();
         if (gate.admits(header)) {
-            Proposal events =
-                    new Proposal(
-                            header.firstSequence(),
-                            header.timeNanos(),
-                            header.count(),
-                            frame.payload());
+            Proposal events = new Proposal(header.firstSequence(), header.timeNanos(), header.count(), frame.payload());
             notices.add(listener -> listener.committed(header.term(), events, frame.place()));
         }
     }

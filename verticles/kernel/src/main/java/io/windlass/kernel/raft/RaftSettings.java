@@ -13,11 +13,7 @@ import java.util.List;
  * @param placement the nodes that should have a replica
  */
 public record RaftSettings(
-        String node,
-        List<String> nodes,
-        LogSettings log,
-        int snapshotInterval,
-        ReplicaPlacement placement) {
+        String node, List<String> nodes, LogSettings log, int snapshotInterval, ReplicaPlacement placement) {
     /** A group with a replica on every node. */
     public RaftSettings(String node, List<String> nodes, LogSettings log, int snapshotInterval) {
         this(node, nodes, log, snapshotInterval, ReplicaPlacement.NONE);

@@ -34,18 +34,12 @@ public final class ReplicaCopy {
 
     /** The record of a log that ends earlier, with this entry and its last event. */
     public ReplicaCopy endingWith(long index, int term, long sequence) {
-        LogPosition start =
-                record.older().index() <= index
-                        ? record.older()
-                        : new LogPosition(index, term, sequence, record.older().members().asOf(0));
+        LogPosition start = record.older().index() <= index
+                ? record.older()
+                : new LogPosition(
+                        index, term, sequence, record.older().members().asOf(0));
         return new ReplicaCopy(
-                new ReplicaRecord(
-                        record.member(),
-                        record.founders(),
-                        record.term(),
-                        record.vote(),
-                        start,
-                        start));
+                new ReplicaRecord(record.member(), record.founders(), record.term(), record.vote(), start, start));
     }
 
     /**

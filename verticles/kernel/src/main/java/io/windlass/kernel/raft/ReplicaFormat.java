@@ -35,9 +35,7 @@ final class ReplicaFormat {
         Optional<ReplicaRecord> saved = ReplicaRecord.load(disk, directory);
         if (hasFiles && saved.isEmpty()) {
             throw new DamagedLogException(
-                    ReplicaRecord.path(directory),
-                    0,
-                    "the replica's record is missing beside its files");
+                    ReplicaRecord.path(directory), 0, "the replica's record is missing beside its files");
         }
         return saved;
     }

@@ -26,14 +26,15 @@ public final class ReplicaGroup {
 
     /** The oldest entry that a replica reads from its log when it starts; 0 for the first. */
     public static long oldestEntry(ReadableDisk disk, String directory) throws IOException {
-        return ReplicaRecord.load(disk, directory).map(record -> record.older().index()).orElse(0L);
+        return ReplicaRecord.load(disk, directory)
+                .map(record -> record.older().index())
+                .orElse(0L);
     }
 
     /** Whether the replica is the copy of another one and has not run since it was made. */
     public static boolean isNewCopy(ReadableDisk disk, String directory) throws IOException {
         Optional<ReplicaRecord> record = ReplicaRecord.load(disk, directory);
-        return record.isPresent()
-                && record.get().founders().index() == CommitHint.look(disk, directory);
+        return record.isPresent() && record.get().founders().index() == CommitHint.look(disk, directory);
     }
 
     /**
@@ -42,8 +43,7 @@ public final class ReplicaGroup {
      *
      * @param node the node that the copy will run on
      */
-    public static void foundAgain(Disk disk, Entropy entropy, String directory, String node)
-            throws IOException {
+    public static void foundAgain(Disk disk, Entropy entropy, String directory, String node) throws IOException {
         Optional<ReplicaRecord> copied = ReplicaRecord.load(disk, directory);
         if (copied.isPresent()) {
             copied.get().as(ReplicaFormat.newId(node, entropy)).save(disk, directory);

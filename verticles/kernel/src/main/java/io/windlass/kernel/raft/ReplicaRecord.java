@@ -29,18 +29,12 @@ import java.util.Optional;
  * @param newer the newer snapshot position
  */
 record ReplicaRecord(
-        String member,
-        GroupMembers founders,
-        int term,
-        String vote,
-        LogPosition older,
-        LogPosition newer) {
+        String member, GroupMembers founders, int term, String vote, LogPosition older, LogPosition newer) {
     private static final int FORMAT = 2;
     private static final String NAME = "replica";
 
     static ReplicaRecord of(String member) {
-        return new ReplicaRecord(
-                member, GroupMembers.NOBODY, 0, "", LogPosition.START, LogPosition.START);
+        return new ReplicaRecord(member, GroupMembers.NOBODY, 0, "", LogPosition.START, LogPosition.START);
     }
 
     boolean isFounded() {
@@ -55,8 +49,7 @@ record ReplicaRecord(
     ReplicaRecord alone(long index) {
         List<String> self = List.of(member);
         GroupMembers founder = new GroupMembers(index, self, self);
-        return new ReplicaRecord(
-                member, founder, term, vote, older.with(founder), newer.with(founder));
+        return new ReplicaRecord(member, founder, term, vote, older.with(founder), newer.with(founder));
     }
 
     /** Returns a copy of a single-member record with the member id {@code other}. */
@@ -67,8 +60,7 @@ record ReplicaRecord(
     /** A copy with the same vote and with the log of {@code offer}. */
     ReplicaRecord adopting(StateOffer offer) {
         ReplicaRecord donor = offer.record();
-        ReplicaRecord same =
-                new ReplicaRecord(member, founders, term, vote, donor.older, donor.newer);
+        ReplicaRecord same = new ReplicaRecord(member, founders, term, vote, donor.older, donor.newer);
         return offer.term() > term ? same.withTerm(offer.term(), "") : same;
     }
 

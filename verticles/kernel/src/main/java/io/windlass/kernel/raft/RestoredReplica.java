@@ -39,16 +39,14 @@ final class RestoredReplica {
         return new DefaultSnapshotEntryOrBuilder()
                 .setIndex(position.index())
                 .setTerm(position.term())
-                .setSnapshotChunks(
-                        List.of(
-                                new DefaultSnapshotChunkOrBuilder()
-                                        .setIndex(position.index())
-                                        .setTerm(position.term())
-                                        .setOperation(position.sequence())
-                                        .setSnapshotChunkIndex(0)
-                                        .setSnapshotChunkCount(1)
-                                        .setGroupMembersView(position.members().view())
-                                        .build()))
+                .setSnapshotChunks(List.of(new DefaultSnapshotChunkOrBuilder()
+                        .setIndex(position.index())
+                        .setTerm(position.term())
+                        .setOperation(position.sequence())
+                        .setSnapshotChunkIndex(0)
+                        .setSnapshotChunkCount(1)
+                        .setGroupMembersView(position.members().view())
+                        .build()))
                 .setGroupMembersView(position.members().view())
                 .build();
     }

@@ -52,29 +52,22 @@ final class SegmentRepair {
      * or a kept file, which goes to a {@link KeptRepair}.
      */
     void begin(Disk disk, long first, long commitIndex) {
-        attempt(
-                () -> {
-                    Optional<KeptFiles.Entry> kept =
-                            log.plainSegments(disk).contains(first)
-                                    ? Optional.empty()
-                                    : KeptFiles.load(disk, log).find(first);
-                    if (kept.isPresent()) {
-                        open.add(new KeptRepair(disk, log, kept.get(), fetcher, others, this::end))
-                                .begin();
-                        return;
-                    }
-                    segment =
-                            SealedSegment.list(disk, log, commitIndex).stream()
-                                    .filter(one -> one.first() == first)
-                                    .findFirst()
-                                    .orElseThrow(
-                                            () ->
-                                                    new IOException(
-                                                            log.path(first)
-                                                                    + " is missing or not sealed"));
-                    scan = open.add(SegmentScan.copying(disk, log, segment, segment));
-                    goOn();
-                });
+        attempt(() -> {
+            Optional<KeptFiles.Entry> kept = log.plainSegments(disk).contains(first)
+                    ? Optional.empty()
+                    : KeptFiles.load(disk, log).find(first);
+            if (kept.isPresent()) {
+                open.add(new KeptRepair(disk, log, kept.get(), fetcher, others, this::end))
+                        .begin();
+                return;
+            }
+            segment = SealedSegment.list(disk, log, commitIndex).stream()
+                    .filter(one -> one.first() == first)
+                    .findFirst()
+                    .orElseThrow(() -> new IOException(log.path(first) + " is missing or not sealed"));
+            scan = open.add(SegmentScan.copying(disk, log, segment, segment));
+            goOn();
+        });
     }
 
     void close() {
@@ -90,12 +83,7 @@ final class SegmentRepair {
             if (scan.step()) {
                 goOn();
             } else {
-                damage.ifPresent(
-                        found ->
-                                LOG.warn(
-                                        "partition {} has repaired its log: {}",
-                                        log.partition(),
-                                        found));
+                damage.ifPresent(found -> LOG.warn("partition {} has repaired its log: {}", log.partition(), found));
                 end(damage.isPresent());
             }
         } catch (DamagedLogException found) {

@@ -27,12 +27,7 @@ final class SilentLeader {
      * @param patienceNanos the leader timeout
      * @param onSilence restarts MicroRaft, which begins with a pre-vote
      */
-    SilentLeader(
-            Clock clock,
-            RaftTasks tasks,
-            Leadership leadership,
-            long patienceNanos,
-            Runnable onSilence) {
+    SilentLeader(Clock clock, RaftTasks tasks, Leadership leadership, long patienceNanos, Runnable onSilence) {
         this.clock = clock;
         this.tasks = tasks;
         this.leadership = leadership;
@@ -57,8 +52,7 @@ final class SilentLeader {
 
     /** Starts the periodic check. Call it only once. */
     void watch() {
-        boolean unwatched =
-                heardTerm > 0 && heardTerm == searchedTerm && heardTerm == leadership.term();
+        boolean unwatched = heardTerm > 0 && heardTerm == searchedTerm && heardTerm == leadership.term();
         if (unwatched && clock.monotonicNanos() - heardAt > patienceNanos) {
             heardTerm = 0;
             onSilence.run();

@@ -41,8 +41,7 @@ record StateOffer(
     record Item(String name, long bytes) {}
 
     /** Lists a member's files; empty if snapshots or segments have changed since {@code end}. */
-    static Optional<StateOffer> of(ReadableDisk disk, LogSettings log, CommittedEnd end)
-            throws IOException {
+    static Optional<StateOffer> of(ReadableDisk disk, LogSettings log, CommittedEnd end) throws IOException {
         Optional<SnapshotListing> found = SnapshotListing.newest(disk, log, end.index());
         if (found.isEmpty() || end.record().newer().index() > end.index()) {
             return Optional.empty();
@@ -62,21 +61,15 @@ record StateOffer(
         for (String path : paths) {
             items.add(item(disk, path, prefix));
         }
-        items.add(new Item(log.path(end.next().segment()).substring(prefix), end.next().offset()));
+        items.add(new Item(
+                log.path(end.next().segment()).substring(prefix), end.next().offset()));
         for (KeptFiles.Entry file : kept.files()) {
             items.add(item(disk, KeptFiles.beside(log).path(file.name()), prefix));
         }
         byte[] catalog = kept.exist() ? kept.encode() : new byte[0];
         String name = snapshot.manifestPath().substring(prefix);
         return Optional.of(
-                new StateOffer(
-                        end.index(),
-                        end.term(),
-                        end.record(),
-                        name,
-                        snapshot.manifest(),
-                        catalog,
-                        items));
+                new StateOffer(end.index(), end.term(), end.record(), name, snapshot.manifest(), catalog, items));
     }
 
     private static Item item(ReadableDisk disk, String path, int prefix) throws IOException {

@@ -100,21 +100,23 @@ final class StateTransfer {
 
     private void offered(StateOffer offer) throws IOException {
         LOG.info(
-                "partition {} is behind the retained log: it copies a"
-                        + " snapshot of {} bytes from node {}",
+                "partition {} is behind the retained log: it copies a" + " snapshot of {} bytes from node {}",
                 incoming.own().partition(),
                 offer.items().stream().mapToLong(StateOffer.Item::bytes).sum(),
                 Member.node(donor));
         copied.retainAll(Set.copyOf(offer.items()));
-        incoming.keepOnly(
-                Set.copyOf(copied.stream().map(item -> incoming.path(item.name())).toList()));
+        incoming.keepOnly(Set.copyOf(
+                copied.stream().map(item -> incoming.path(item.name())).toList()));
         incoming.disk().replace(incoming.path(offer.manifestName()), offer.manifest());
         if (offer.catalog().length > 0) {
             incoming.disk().replace(KeptFiles.path(incoming.log()), offer.catalog());
         }
         copyNext(
                 offer,
-                offer.items().stream().filter(item -> !copied.contains(item)).toList().iterator());
+                offer.items().stream()
+                        .filter(item -> !copied.contains(item))
+                        .toList()
+                        .iterator());
     }
 
     private void copyNext(StateOffer offer, Iterator<StateOffer.Item> left) throws IOException {
@@ -131,8 +133,7 @@ final class StateTransfer {
         copy(item, draft, 0, () -> copyNext(offer, left));
     }
 
-    private void copy(StateOffer.Item item, DiskDraft draft, long offset, DiskStep then)
-            throws IOException {
+    private void copy(StateOffer.Item item, DiskDraft draft, long offset, DiskStep then) throws IOException {
         if (offset == item.bytes()) {
             draft.finish();
             copied.add(item);
@@ -141,25 +142,21 @@ final class StateTransfer {
         }
         int most = Math.min(Donor.PIECE_BYTES_MAX, incoming.own().frameBytesMax());
         int length = (int) Math.min(most, item.bytes() - offset);
-        fetch(
-                Donor.pieceRequest(item.name(), offset, length),
-                data -> {
-                    draft.append(ByteBuffer.wrap(data));
-                    DiskStep next = () -> copy(item, draft, offset + data.length, then);
-                    loop.schedule(() -> attempt(next), pauseNanos.applyAsLong(data.length));
-                });
+        fetch(Donor.pieceRequest(item.name(), offset, length), data -> {
+            draft.append(ByteBuffer.wrap(data));
+            DiskStep next = () -> copy(item, draft, offset + data.length, then);
+            loop.schedule(() -> attempt(next), pauseNanos.applyAsLong(data.length));
+        });
     }
 
     /** Reads everything as a backup does. After a failure all files are copied again. */
     private void check(StateOffer offer) throws IOException {
         copied.clear();
-        Loaded snapshot =
-                new SnapshotCopy(incoming.disk(), incoming.log(), CopyTarget.NONE)
-                        .copy()
-                        .orElseThrow(() -> new IOException("the copied snapshot is damaged"));
+        Loaded snapshot = new SnapshotCopy(incoming.disk(), incoming.log(), CopyTarget.NONE)
+                .copy()
+                .orElseThrow(() -> new IOException("the copied snapshot is damaged"));
         ByteBuffer block = ByteBuffer.allocate(CHECKED_BYTES);
-        LogCopy log =
-                open.add(new LogCopy(incoming.disk(), incoming.log(), CopyTarget.NONE, block));
+        LogCopy log = open.add(new LogCopy(incoming.disk(), incoming.log(), CopyTarget.NONE, block));
         log.beginWith(snapshot.segments().get(0));
         check(offer, log);
     }
@@ -170,7 +167,9 @@ final class StateTransfer {
         if (until < offer.index()) {
             loop.execute(() -> attempt(() -> check(offer, log)));
         } else {
-            checkKept(offer, KeptFiles.load(incoming.disk(), incoming.log()).files().iterator());
+            checkKept(
+                    offer,
+                    KeptFiles.load(incoming.disk(), incoming.log()).files().iterator());
         }
     }
 
@@ -180,21 +179,14 @@ final class StateTransfer {
             checkKept(
                     offer,
                     left,
-                    open.add(
-                            KeptRewrite.copy(
-                                    incoming.disk(),
-                                    incoming.log(),
-                                    left.next(),
-                                    CopyTarget.NONE)));
+                    open.add(KeptRewrite.copy(incoming.disk(), incoming.log(), left.next(), CopyTarget.NONE)));
         } else {
             onCopied.accept(offer);
         }
     }
 
-    private void checkKept(StateOffer offer, Iterator<KeptFiles.Entry> left, KeptRewrite file)
-            throws IOException {
-        DiskStep next =
-                file.step() ? () -> checkKept(offer, left, file) : () -> checkKept(offer, left);
+    private void checkKept(StateOffer offer, Iterator<KeptFiles.Entry> left, KeptRewrite file) throws IOException {
+        DiskStep next = file.step() ? () -> checkKept(offer, left, file) : () -> checkKept(offer, left);
         loop.execute(() -> attempt(next));
     }
 
@@ -203,9 +195,7 @@ final class StateTransfer {
                 Member.node(donor),
                 donor,
                 request,
-                answer ->
-                        answer.ifPresentOrElse(
-                                data -> attempt(() -> receiver.take(data)), this::rest));
+                answer -> answer.ifPresentOrElse(data -> attempt(() -> receiver.take(data)), this::rest));
     }
 
     private void attempt(DiskStep step) {

@@ -107,12 +107,7 @@ final class Supply {
     /** Sends the first entries of all to a member that has refused because it has none. */
     void sendFirst(AppendEntriesFailureResponse refusal) throws IOException {
         AppendHead head =
-                new AppendHead(
-                        0,
-                        0,
-                        0,
-                        refusal.getQuerySequenceNumber(),
-                        refusal.getFlowControlSequenceNumber());
+                new AppendHead(0, 0, 0, refusal.getQuerySequenceNumber(), refusal.getFlowControlSequenceNumber());
         sendBehind(refusal.getSender().getId().toString(), refusal.getTerm(), head);
     }
 
@@ -122,18 +117,16 @@ final class Supply {
      * with its position.
      */
     void sendInsteadOf(InstallSnapshotRequest snapshot, String receiver) throws IOException {
-        AppendHead head =
-                new AppendHead(
-                        snapshot.getSnapshotIndex(),
-                        snapshot.getSnapshotTerm(),
-                        snapshot.getSnapshotIndex(),
-                        snapshot.getQuerySequenceNumber(),
-                        snapshot.getFlowControlSequenceNumber());
+        AppendHead head = new AppendHead(
+                snapshot.getSnapshotIndex(),
+                snapshot.getSnapshotTerm(),
+                snapshot.getSnapshotIndex(),
+                snapshot.getQuerySequenceNumber(),
+                snapshot.getFlowControlSequenceNumber());
         if (snapshot.getTerm() == term && matched.containsKey(receiver)) {
             long known = matched.get(receiver);
             // The member may have everything, of which the Majority has not told the library yet.
-            if (known < tail.durableIndex()
-                    && sendBehind(receiver, snapshot.getTerm(), head.behind(known, 0))) {
+            if (known < tail.durableIndex() && sendBehind(receiver, snapshot.getTerm(), head.behind(known, 0))) {
                 return;
             }
         }
@@ -161,15 +154,15 @@ final class Supply {
             return false;
         }
         if (isThrottled) {
-            restsUntilNanos =
-                    now
-                            - Math.min(BURST_NANOS, now - restsUntilNanos)
-                            + library.settings().pauseNanos(frames.get().bytes().length);
+            restsUntilNanos = now
+                    - Math.min(BURST_NANOS, now - restsUntilNanos)
+                    + library.settings().pauseNanos(frames.get().bytes().length);
         }
         // MicroRaft heeds only the first change of members after the commit index.
-        AppendHead known =
-                head.behind(previous, frames.get().previousTerm()).committing(applied.getAsLong());
-        send(receiver, writer.old(envelope(receiver), inTerm, known, frames.get().bytes()));
+        AppendHead known = head.behind(previous, frames.get().previousTerm()).committing(applied.getAsLong());
+        send(
+                receiver,
+                writer.old(envelope(receiver), inTerm, known, frames.get().bytes()));
         return true;
     }
 

@@ -27,14 +27,11 @@ sealed interface ArchiveCommand<S extends ArchiveState> extends Command<S> {
     }
 
     private static <S> Outcome<S> outcome(Optional<? extends Event<S>> event) {
-        return event.isPresent()
-                ? Outcome.logged(event.get())
-                : Outcome.answered(Answer.done(out -> {}));
+        return event.isPresent() ? Outcome.logged(event.get()) : Outcome.answered(Answer.done(out -> {}));
     }
 
     /** Moves those of some bundles out of memory that are finished. Sent by the node. */
-    record Archive<S extends ArchiveState>(int system, List<BundleName> names)
-            implements ArchiveCommand<S> {
+    record Archive<S extends ArchiveState>(int system, List<BundleName> names) implements ArchiveCommand<S> {
         static <S extends ArchiveState> Archive<S> read(int system, Source source) {
             return new Archive<>(system, BundleName.readAll(source));
         }
@@ -56,8 +53,7 @@ sealed interface ArchiveCommand<S extends ArchiveState> extends Command<S> {
     }
 
     /** Brings bundles back. Nobody sends it: it stands as the cause of its event. */
-    record Restore<S extends ArchiveState>(int system, List<BundleName> names)
-            implements ArchiveCommand<S> {
+    record Restore<S extends ArchiveState>(int system, List<BundleName> names) implements ArchiveCommand<S> {
         static <S extends ArchiveState> Restore<S> read(int system, Source source) {
             return new Restore<>(system, BundleName.readAll(source));
         }

@@ -31,10 +31,7 @@ sealed interface ArchiveEvent<S extends ArchiveState> extends Event<S> {
      * @param roots the new roots of those indexes
      */
     record Archived<S extends ArchiveState>(
-            ArchiveCommand.Archive<S> cause,
-            List<Blob> bundles,
-            List<Blob> nodes,
-            List<ArchivedIndex.Root> roots)
+            ArchiveCommand.Archive<S> cause, List<Blob> bundles, List<Blob> nodes, List<ArchivedIndex.Root> roots)
             implements ArchiveEvent<S> {
         static <S extends ArchiveState> Archived<S> read(int system, Source source) {
             return new Archived<>(
@@ -72,8 +69,7 @@ sealed interface ArchiveEvent<S extends ArchiveState> extends Event<S> {
     }
 
     /** Bundles are back in their tables, because the following events need them. */
-    record Restored<S extends ArchiveState>(int system, List<Blob> bundles)
-            implements ArchiveEvent<S> {
+    record Restored<S extends ArchiveState>(int system, List<Blob> bundles) implements ArchiveEvent<S> {
         static <S extends ArchiveState> Restored<S> read(int system, Source source) {
             return new Restored<>(system, Blob.readAll(source));
         }
@@ -96,7 +92,8 @@ sealed interface ArchiveEvent<S extends ArchiveState> extends Event<S> {
         @Override
         public Command<S> cause(S state) {
             return new ArchiveCommand.Restore<>(
-                    system, bundles.stream().map(blob -> BundleName.read(blob.source())).toList());
+                    system,
+                    bundles.stream().map(blob -> BundleName.read(blob.source())).toList());
         }
     }
 }

@@ -201,8 +201,7 @@ final class ArchiveStore {
     }
 
     private static Key key(BundleName name, int generation) {
-        return new Key(
-                name.first(), name.second(), (long) name.kind() << Integer.SIZE | generation, 0);
+        return new Key(name.first(), name.second(), (long) name.kind() << Integer.SIZE | generation, 0);
     }
 
     private static long pageKey(long page) {

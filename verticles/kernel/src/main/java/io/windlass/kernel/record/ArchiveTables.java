@@ -33,8 +33,7 @@ public final class ArchiveTables {
         this.system = system;
         this.names = ArchiveStore.Layout.ofNames(name + "-archive-names");
         this.pages = ArchiveStore.Layout.ofPages(name + "-archive-pages");
-        this.roots =
-                RecordTable.of(name + "-archive-roots", Integer.class, ArchivedIndex.Root.class);
+        this.roots = RecordTable.of(name + "-archive-roots", Integer.class, ArchivedIndex.Root.class);
     }
 
     /** The tables to include in the feature's. */
@@ -45,36 +44,21 @@ public final class ArchiveTables {
     /** The archive in {@code source}, still without kinds of bundles. */
     public RecordArchive in(TableSource source) {
         return new RecordArchive(
-                system,
-                source,
-                new ArchiveStore(source.rows(names), source.rows(pages)),
-                roots.in(source));
+                system, source, new ArchiveStore(source.rows(names), source.rows(pages)), roots.in(source));
     }
 
     /** The command types to include in the feature's. */
     public <S extends ArchiveState> List<MessageType<Command<S>>> commands() {
         return List.of(
-                type(
-                        ArchiveCommand.ARCHIVE,
-                        "Archive",
-                        from -> ArchiveCommand.Archive.read(system, from)),
-                type(
-                        ArchiveCommand.RESTORE,
-                        "Restore",
-                        from -> ArchiveCommand.Restore.read(system, from)));
+                type(ArchiveCommand.ARCHIVE, "Archive", from -> ArchiveCommand.Archive.read(system, from)),
+                type(ArchiveCommand.RESTORE, "Restore", from -> ArchiveCommand.Restore.read(system, from)));
     }
 
     /** The event types to include in the feature's. */
     public <S extends ArchiveState> List<MessageType<Event<S>>> events() {
         return List.of(
-                type(
-                        ArchiveEvent.ARCHIVED,
-                        "Archived",
-                        from -> ArchiveEvent.Archived.read(system, from)),
-                type(
-                        ArchiveEvent.RESTORED,
-                        "Restored",
-                        from -> ArchiveEvent.Restored.read(system, from)));
+                type(ArchiveEvent.ARCHIVED, "Archived", from -> ArchiveEvent.Archived.read(system, from)),
+                type(ArchiveEvent.RESTORED, "Restored", from -> ArchiveEvent.Restored.read(system, from)));
     }
 
     private <M> MessageType<M> type(int number, String word, Function<Source, M> reader) {

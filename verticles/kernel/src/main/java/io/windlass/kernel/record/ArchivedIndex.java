@@ -30,10 +30,9 @@ public final class ArchivedIndex<R> {
     public static final long NONE = Long.MIN_VALUE;
 
     private static final int ENTRIES_MAX = 64;
-    private static final Comparator<Entry> ORDER =
-            Comparator.comparingLong(Entry::group)
-                    .thenComparingLong(Entry::order)
-                    .thenComparingLong(Entry::bundle);
+    private static final Comparator<Entry> ORDER = Comparator.comparingLong(Entry::group)
+            .thenComparingLong(Entry::order)
+            .thenComparingLong(Entry::bundle);
 
     private final RecordArchive archive;
     private final int number;
@@ -47,9 +46,7 @@ public final class ArchivedIndex<R> {
     /** A row of a bundle; above a leaf, the first one below {@code child}. */
     private record Entry(long group, long order, long bundle, long child) {
         int compareTo(long otherGroup, long otherOrder) {
-            return group != otherGroup
-                    ? Long.compare(group, otherGroup)
-                    : Long.compare(order, otherOrder);
+            return group != otherGroup ? Long.compare(group, otherGroup) : Long.compare(order, otherOrder);
         }
     }
 
@@ -97,22 +94,17 @@ public final class ArchivedIndex<R> {
     /** The numbers of the first {@code limit} entries of a span, also of outdated ones. */
     List<Long> orders(Span span, int limit) {
         List<Long> orders = new ArrayList<>();
-        walk(
-                span,
-                limit,
-                entry -> {
-                    orders.add(entry.order);
-                    return 1;
-                });
+        walk(span, limit, entry -> {
+            orders.add(entry.order);
+            return 1;
+        });
         archive.requireFetched();
         return orders;
     }
 
     private void walk(Span span, int limit, ToIntFunction<Entry> visitor) {
         if (archive.isReading()) {
-            archive.root(number)
-                    .flatMap(this::read)
-                    .ifPresent(root -> new Walk(span, limit, visitor).visit(root));
+            archive.root(number).flatMap(this::read).ifPresent(root -> new Walk(span, limit, visitor).visit(root));
         }
     }
 
@@ -164,8 +156,7 @@ public final class ArchivedIndex<R> {
         List<Entry> above = new ArrayList<>();
         int count = (entries.size() + ENTRIES_MAX - 1) / ENTRIES_MAX;
         for (int i = 0; i < count; i++) {
-            List<Entry> part =
-                    entries.subList(i * entries.size() / count, (i + 1) * entries.size() / count);
+            List<Entry> part = entries.subList(i * entries.size() / count, (i + 1) * entries.size() / count);
             Sink sink = new Sink(1_024).u8(level);
             for (Entry entry : part) {
                 sink.u64(entry.group).u64(entry.order).u64(entry.bundle);
@@ -188,12 +179,7 @@ public final class ArchivedIndex<R> {
         int level = source.u8();
         List<Entry> entries = new ArrayList<>();
         while (source.remaining() > 0) {
-            entries.add(
-                    new Entry(
-                            source.u64(),
-                            source.u64(),
-                            source.u64(),
-                            level > 0 ? source.u64() : 0));
+            entries.add(new Entry(source.u64(), source.u64(), source.u64(), level > 0 ? source.u64() : 0));
         }
         return new Node(level, entries);
     }
@@ -219,8 +205,7 @@ public final class ArchivedIndex<R> {
                 Entry entry = node.entries.get(i);
                 int end = node.level == 0 ? i : i + 1;
                 if (entry.compareTo(span.group, span.to) <= 0
-                        && (end == count
-                                || node.entries.get(end).compareTo(span.group, span.from) >= 0)) {
+                        && (end == count || node.entries.get(end).compareTo(span.group, span.from) >= 0)) {
                     visit(entry, node.level);
                 }
             }

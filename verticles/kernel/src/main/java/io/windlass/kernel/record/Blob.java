@@ -33,7 +33,9 @@ final class Blob {
     }
 
     static List<Blob> readAll(Source source) {
-        return Stream.generate(() -> new Blob(source.blob())).limit(source.u32()).toList();
+        return Stream.generate(() -> new Blob(source.blob()))
+                .limit(source.u32())
+                .toList();
     }
 
     @Override

@@ -44,8 +44,7 @@ public final class BundleKind<K, R> {
         }
     }
 
-    BundleKind(
-            RecordArchive archive, int number, Records<K, R> main, int kept, Finished<R> finished) {
+    BundleKind(RecordArchive archive, int number, Records<K, R> main, int kept, Finished<R> finished) {
         Invariant.hold(main.table().keyWords() <= 2, "the key of a bundle has at most two words");
         this.archive = archive;
         this.number = number;
@@ -67,17 +66,15 @@ public final class BundleKind<K, R> {
      * @param keyOf gives the key of a bundle's row in it
      * @param mainOf the inverse; empty for a key that no bundle of this kind has
      */
-    public <M> BundleKind<K, R> with(
-            Records<M, ?> records, Function<K, M> keyOf, Function<M, Optional<K>> mainOf) {
+    public <M> BundleKind<K, R> with(Records<M, ?> records, Function<K, M> keyOf, Function<M, Optional<K>> mainOf) {
         members.add(new Member<>(records, keyOf));
-        records.addLoader(
-                key -> {
-                    if (archive.isReading()) {
-                        mainOf.apply(key)
-                                .map(one -> BundleName.of(number, main.table().key(one)))
-                                .ifPresent(archive::load);
-                    }
-                });
+        records.addLoader(key -> {
+            if (archive.isReading()) {
+                mainOf.apply(key)
+                        .map(one -> BundleName.of(number, main.table().key(one)))
+                        .ifPresent(archive::load);
+            }
+        });
         return this;
     }
 
@@ -113,9 +110,7 @@ public final class BundleKind<K, R> {
 
     /** The committed bundles that should leave memory. */
     List<BundleName> due(long nowNanos) {
-        return sweep
-                .next((int) main.count(), nowNanos, row -> finished.test(main.at(row), nowNanos))
-                .stream()
+        return sweep.next((int) main.count(), nowNanos, row -> finished.test(main.at(row), nowNanos)).stream()
                 .map(row -> BundleName.of(number, keyAt(row)))
                 .toList();
     }

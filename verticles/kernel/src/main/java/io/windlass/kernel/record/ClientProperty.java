@@ -66,9 +66,7 @@ record ClientProperty(
         if (raw != null) {
             return new PropertyType(this, false).read(path, raw);
         }
-        return otherwise
-                .map(Read::good)
-                .orElseGet(() -> Read.bad(about.code(), path, path + " is required"));
+        return otherwise.map(Read::good).orElseGet(() -> Read.bad(about.code(), path, path + " is required"));
     }
 
     /** The JSON Schema of its value, with its description. */
@@ -98,8 +96,7 @@ record ClientProperty(
      *
      * @param isPlain whether numbers and booleans arrive as strings, as in a path or query
      */
-    private record PropertyType(ClientProperty property, boolean isPlain)
-            implements FieldType<Object> {
+    private record PropertyType(ClientProperty property, boolean isPlain) implements FieldType<Object> {
         @Override
         public Read<Object> read(String name, Object raw) {
             if (property.isOptional && raw == NULL) {

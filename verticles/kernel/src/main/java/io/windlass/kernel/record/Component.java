@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param since the first version of a message that has it
  * @param accessor the getter: {@code (Object) Object}
  */
-record Component(
-        RecordComponent declared, String where, Kind kind, int since, MethodHandle accessor) {
+record Component(RecordComponent declared, String where, Kind kind, int since, MethodHandle accessor) {
     /** Reads this component of {@code holder}. */
     Object of(Object holder) {
         return Handles.call(accessor, holder);

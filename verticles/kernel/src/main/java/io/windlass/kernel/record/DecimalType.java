@@ -16,8 +16,7 @@ import java.math.RoundingMode;
  * @param isRounded whether further digits are rounded; they are refused otherwise
  * @param code the error code for an invalid value
  */
-record DecimalType(int places, long min, long max, boolean isRounded, String code)
-        implements FieldType<Object> {
+record DecimalType(int places, long min, long max, boolean isRounded, String code) implements FieldType<Object> {
     private static final int PLACES_MAX = 9;
 
     static DecimalType of(Property property) {
@@ -47,14 +46,7 @@ record DecimalType(int places, long min, long max, boolean isRounded, String cod
         return Read.bad(
                 code,
                 name,
-                name
-                        + " must be a number from "
-                        + min
-                        + " to "
-                        + max
-                        + " with "
-                        + digits()
-                        + " decimal places");
+                name + " must be a number from " + min + " to " + max + " with " + digits() + " decimal places");
     }
 
     private String digits() {

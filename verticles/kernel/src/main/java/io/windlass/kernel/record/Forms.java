@@ -30,8 +30,7 @@ final class Forms {
     static ClientProperty property(Component component, Property property) {
         Type declared = component.declared().getGenericType();
         boolean isOptional = component.declared().getType() == Optional.class;
-        Type type =
-                isOptional ? ((ParameterizedType) declared).getActualTypeArguments()[0] : declared;
+        Type type = isOptional ? ((ParameterizedType) declared).getActualTypeArguments()[0] : declared;
         Form form = new Form(component.where(), property, type);
         ClientForm made = form.make();
         return new ClientProperty(
@@ -44,8 +43,7 @@ final class Forms {
                 isOptional ? Optional.of(Optional.empty()) : otherwise(component, property, made));
     }
 
-    private static Optional<Object> otherwise(
-            Component component, Property property, ClientForm form) {
+    private static Optional<Object> otherwise(Component component, Property property, ClientForm form) {
         String text = property.defaultValue();
         if (text.isEmpty()) {
             return Optional.empty();
@@ -75,8 +73,7 @@ final class Forms {
             }
             if (type instanceof ParameterizedType generic) {
                 Type item = generic.getActualTypeArguments()[0];
-                return new ListForm(
-                        new Form(where, property, item).item(), max(LIST_MAX), property.code());
+                return new ListForm(new Form(where, property, item).item(), max(LIST_MAX), property.code());
             }
             Class<?> plain = (Class<?>) type;
             if (plain == CommandId.class) {
@@ -92,28 +89,21 @@ final class Forms {
 
         /** The form of a list item. Length limits apply to the list, not to its strings. */
         private ClientForm item() {
-            return type == String.class
-                    ? text(FieldTypes.name(property.code()), Form::tellText)
-                    : make();
+            return type == String.class ? text(FieldTypes.name(property.code()), Form::tellText) : make();
         }
 
         private ClientForm single(String name) {
             return switch (name) {
                 case "boolean", "java.lang.Boolean" ->
-                        value(
-                                Types.of(FieldTypes.flag()),
-                                "true",
-                                (member, value, out) -> out.flag(member, (Boolean) value));
+                    value(
+                            Types.of(FieldTypes.flag()),
+                            "true",
+                            (member, value, out) -> out.flag(member, (Boolean) value));
                 case "int", "java.lang.Integer" ->
-                        value(
-                                Types.ints(property.min(), max(Integer.MAX_VALUE)),
-                                "",
-                                Form::tellNumber);
+                    value(Types.ints(property.min(), max(Integer.MAX_VALUE)), "", Form::tellNumber);
                 case "long", "java.lang.Long" -> number();
                 case "java.time.LocalDate" ->
-                        text(
-                                new DateType(property.code()),
-                                (member, value, out) -> out.text(member, value.toString()));
+                    text(new DateType(property.code()), (member, value, out) -> out.text(member, value.toString()));
                 case "java.lang.String" -> text(textType(), Form::tellText);
                 default -> throw new Invariant(where + " cannot be shown to clients");
             };
@@ -125,10 +115,7 @@ final class Forms {
             }
             int places = property.places();
             return places == 0
-                    ? value(
-                            Types.of(FieldTypes.whole(property.min(), max(Long.MAX_VALUE))),
-                            "",
-                            Form::tellNumber)
+                    ? value(Types.of(FieldTypes.whole(property.min(), max(Long.MAX_VALUE))), "", Form::tellNumber)
                     : value(
                             DecimalType.of(property),
                             "",
@@ -137,9 +124,7 @@ final class Forms {
 
         private FieldType<String> textType() {
             int chars = (int) max(NAME_CHARS_MAX);
-            Invariant.hold(
-                    chars <= Bounds.TEXT_CHARS_MAX,
-                    where + " may be longer than " + Bounds.TEXT_CHARS_MAX);
+            Invariant.hold(chars <= Bounds.TEXT_CHARS_MAX, where + " may be longer than " + Bounds.TEXT_CHARS_MAX);
             if (!property.pattern().isEmpty()) {
                 return FieldTypes.text(property.pattern(), chars, property.code());
             }
@@ -150,8 +135,9 @@ final class Forms {
         }
 
         private ClientForm word(Class<?> type) {
-            List<StoredCode> constants =
-                    Arrays.stream(type.getEnumConstants()).map(StoredCode.class::cast).toList();
+            List<StoredCode> constants = Arrays.stream(type.getEnumConstants())
+                    .map(StoredCode.class::cast)
+                    .toList();
             return new ValueForm(
                     Types.of(FieldTypes.choice(constants, StoredCode::word)),
                     property.example().isEmpty() ? constants.get(0).word() : property.example(),

@@ -33,9 +33,7 @@ public final class GroupIndex<R> implements RecordFollower<R> {
             if (group != other.group) {
                 return Long.compare(group, other.group);
             }
-            return order != other.order
-                    ? Long.compare(order, other.order)
-                    : Integer.compare(row, other.row);
+            return order != other.order ? Long.compare(order, other.order) : Integer.compare(row, other.row);
         }
     }
 
@@ -61,11 +59,11 @@ public final class GroupIndex<R> implements RecordFollower<R> {
             }
             rows.add(records.at(slot.row));
         }
-        archived.ifPresent(
-                index ->
-                        rows.addAll(
-                                index.rows(new ArchivedIndex.Span(group, from, to, false), limit)));
-        return rows.stream().sorted(Comparator.comparingLong(orderOf)).limit(limit).toList();
+        archived.ifPresent(index -> rows.addAll(index.rows(new ArchivedIndex.Span(group, from, to, false), limit)));
+        return rows.stream()
+                .sorted(Comparator.comparingLong(orderOf))
+                .limit(limit)
+                .toList();
     }
 
     /** The last {@code limit} rows of a group up to {@code to}, and all that tie with them. */
@@ -119,8 +117,7 @@ public final class GroupIndex<R> implements RecordFollower<R> {
     }
 
     private NavigableSet<Slot> range(long group, long from, long to) {
-        return slots.subSet(
-                new Slot(group, from, 0), true, new Slot(group, to, Integer.MAX_VALUE), true);
+        return slots.subSet(new Slot(group, from, 0), true, new Slot(group, to, Integer.MAX_VALUE), true);
     }
 
     @Override

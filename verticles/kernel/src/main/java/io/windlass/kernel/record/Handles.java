@@ -19,13 +19,12 @@ final class Handles {
     private static final MethodType ALL = MethodType.methodType(Object.class, Object[].class);
 
     /** Made at first use: each generates classes, and making all would cost a fifth of a start. */
-    private static final ClassValue<MethodHandle> CONSTRUCTORS =
-            new ClassValue<>() {
-                @Override
-                protected MethodHandle computeValue(Class<?> type) {
-                    return constructor(type);
-                }
-            };
+    private static final ClassValue<MethodHandle> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected MethodHandle computeValue(Class<?> type) {
+            return constructor(type);
+        }
+    };
 
     private Handles() {}
 
@@ -42,10 +41,9 @@ final class Handles {
 
     /** A handle that calls the canonical constructor with an array of values. */
     private static MethodHandle constructor(Class<?> type) {
-        Class<?>[] parameters =
-                Arrays.stream(type.getRecordComponents())
-                        .map(RecordComponent::getType)
-                        .toArray(Class<?>[]::new);
+        Class<?>[] parameters = Arrays.stream(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
         try {
             Constructor<?> constructor = type.getDeclaredConstructor(parameters);
             constructor.setAccessible(true);
@@ -62,8 +60,7 @@ final class Handles {
         try {
             Method write = type.getDeclaredMethod("write", Sink.class);
             write.setAccessible(true);
-            return LOOKUP.unreflect(write)
-                    .asType(MethodType.methodType(void.class, Object.class, Sink.class));
+            return LOOKUP.unreflect(write).asType(MethodType.methodType(void.class, Object.class, Sink.class));
         } catch (ReflectiveOperationException e) {
             throw new Invariant(type + " has a method read, but none to write", e);
         }
@@ -77,9 +74,7 @@ final class Handles {
         try {
             Method read = type.getDeclaredMethod("read", Source.class);
             read.setAccessible(true);
-            return Optional.of(
-                    LOOKUP.unreflect(read)
-                            .asType(MethodType.methodType(Object.class, Source.class)));
+            return Optional.of(LOOKUP.unreflect(read).asType(MethodType.methodType(Object.class, Source.class)));
         } catch (NoSuchMethodException described) {
             return Optional.empty();
         } catch (IllegalAccessException e) {

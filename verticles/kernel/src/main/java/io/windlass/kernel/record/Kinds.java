@@ -19,16 +19,11 @@ final class Kinds {
     private static final int SHORT = 16;
     private static final int HALF = 32;
 
-    private static final Kind FLAG =
-            new Fixed<>(BYTE, false, value -> value ? 1 : 0, bits -> bits != 0);
+    private static final Kind FLAG = new Fixed<>(BYTE, false, value -> value ? 1 : 0, bits -> bits != 0);
     private static final Kind INT = new Fixed<>(HALF, 0, Integer::longValue, bits -> (int) bits);
     private static final Kind LONG = new Fixed<>(Long.SIZE, 0L, value -> value, bits -> bits);
-    private static final Kind DATE =
-            new Fixed<>(
-                    HALF,
-                    LocalDate.EPOCH,
-                    LocalDate::toEpochDay,
-                    bits -> LocalDate.ofEpochDay(bits << HALF >> HALF));
+    private static final Kind DATE = new Fixed<>(
+            HALF, LocalDate.EPOCH, LocalDate::toEpochDay, bits -> LocalDate.ofEpochDay(bits << HALF >> HALF));
 
     private Kinds() {}
 
@@ -57,8 +52,7 @@ final class Kinds {
             return new Fixed<>(width, 0, Integer::longValue, bits -> (int) bits);
         }
         Invariant.hold(type == long.class, where + " is neither int nor long");
-        return new Fixed<>(
-                width, 0L, value -> value, bits -> width == HALF ? (long) (int) bits : bits);
+        return new Fixed<>(width, 0L, value -> value, bits -> width == HALF ? (long) (int) bits : bits);
     }
 
     private static Kind simple(Class<?> type, String where) {
@@ -74,8 +68,7 @@ final class Kinds {
 
     @SuppressWarnings({"unchecked", "rawtypes"})
     private static Kind coded(Class<?> type, String where) {
-        Invariant.hold(
-                StoredCode.class.isAssignableFrom(type), where + " is an enum without StoredCode");
+        Invariant.hold(StoredCode.class.isAssignableFrom(type), where + " is an enum without StoredCode");
         StoredCodes<?> codes = StoredCodes.of((Class) type);
         return new Fixed<>(
                 BYTE,
@@ -85,8 +78,7 @@ final class Kinds {
     }
 
     /** A value of a fixed number of bits: 8, 16, 32 or 64. */
-    private record Fixed<T>(
-            int width, T nothing, ToLongFunction<T> bits, LongFunction<? extends Object> value)
+    private record Fixed<T>(int width, T nothing, ToLongFunction<T> bits, LongFunction<? extends Object> value)
             implements Kind {
         @Override
         public void write(Object one, Sink sink) {

@@ -15,8 +15,7 @@ import java.util.List;
  * @param countMax the maximum number of items
  * @param code the error code for an invalid value
  */
-record ListForm(ClientForm item, long countMax, String code)
-        implements ClientForm, FieldType<Object> {
+record ListForm(ClientForm item, long countMax, String code) implements ClientForm, FieldType<Object> {
     @Override
     public FieldType<Object> type() {
         return this;

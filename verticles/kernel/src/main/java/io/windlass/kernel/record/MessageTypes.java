@@ -8,24 +8,22 @@ import java.util.stream.Stream;
 
 /** Derives the {@link MessageType}s of command and event records. */
 public final class MessageTypes {
-    private static final ClassValue<Integer> NUMBERS =
-            new ClassValue<>() {
-                @Override
-                protected Integer computeValue(Class<?> type) {
-                    return message(type).value();
-                }
-            };
+    private static final ClassValue<Integer> NUMBERS = new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+            return message(type).value();
+        }
+    };
 
     /** Cached, because every partition needs the types at startup and reflection is slow. */
-    private static final ClassValue<List<?>> TYPES =
-            new ClassValue<>() {
-                @Override
-                protected List<?> computeValue(Class<?> messages) {
-                    List<MessageType<Object>> types = new ArrayList<>();
-                    records(messages).forEach(type -> add(type, types));
-                    return List.copyOf(types);
-                }
-            };
+    private static final ClassValue<List<?>> TYPES = new ClassValue<>() {
+        @Override
+        protected List<?> computeValue(Class<?> messages) {
+            List<MessageType<Object>> types = new ArrayList<>();
+            records(messages).forEach(type -> add(type, types));
+            return List.copyOf(types);
+        }
+    };
 
     private MessageTypes() {}
 
@@ -56,7 +54,9 @@ public final class MessageTypes {
             return Stream.of(type);
         }
         Invariant.hold(type.isSealed(), type.getName() + " is neither a record nor sealed");
-        return Stream.of(type.getPermittedSubclasses()).flatMap(MessageTypes::records).distinct();
+        return Stream.of(type.getPermittedSubclasses())
+                .flatMap(MessageTypes::records)
+                .distinct();
     }
 
     @SuppressWarnings("unchecked")
@@ -65,13 +65,8 @@ public final class MessageTypes {
         Kind kind = Kinds.of(type, type.getSimpleName());
         for (int version = 1; version <= message.version(); version++) {
             int written = version;
-            types.add(
-                    new MessageType<>(
-                            message.value(),
-                            written,
-                            message.format(),
-                            type.getSimpleName(),
-                            source -> (M) kind.read(source, written)));
+            types.add(new MessageType<>(message.value(), written, message.format(), type.getSimpleName(), source ->
+                    (M) kind.read(source, written)));
         }
     }
 

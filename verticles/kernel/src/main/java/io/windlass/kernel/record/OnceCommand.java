@@ -42,9 +42,7 @@ public interface OnceCommand<S> extends RecordCommand<S>, IdempotentCommand<S> {
     @Override
     default Outcome<S> decide(S state, Moment moment) {
         Optional<DecidedId> decided = decidedIds(state).find(tenant(), id());
-        return decided.isPresent()
-                ? new Outcome.Recalled<>(decided.get().sequence())
-                : decideFirst(state, moment);
+        return decided.isPresent() ? new Outcome.Recalled<>(decided.get().sequence()) : decideFirst(state, moment);
     }
 
     @Override
@@ -57,12 +55,9 @@ public interface OnceCommand<S> extends RecordCommand<S>, IdempotentCommand<S> {
         if (getClass() == cause.getClass()) {
             Properties.of(getClass()).compare(this, cause, differences);
         }
-        return Optional.of(
-                Answer.rejected(
-                        idTaken(),
-                        out -> {
-                            differences.write(out);
-                            out.text("position", moment.position());
-                        }));
+        return Optional.of(Answer.rejected(idTaken(), out -> {
+            differences.write(out);
+            out.text("position", moment.position());
+        }));
     }
 }

@@ -30,11 +30,7 @@ public final class Pages {
     /** The start of a page of items that have numbers. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
-    @Property(
-            value = "The next_cursor of the previous page.",
-            example = "17",
-            max = 18,
-            pattern = "^[0-9]{1,18}$")
+    @Property(value = "The next_cursor of the previous page.", example = "17", max = 18, pattern = "^[0-9]{1,18}$")
     public @interface NumberCursor {}
 
     /** The start of the next page. */
@@ -45,9 +41,7 @@ public final class Pages {
 
     /** The cursor of the last item of a page, if {@code sorted} has more than the page. */
     public static <T> Optional<String> next(List<T> sorted, int limit, Function<T, String> cursor) {
-        return sorted.size() > limit
-                ? Optional.of(cursor.apply(sorted.get(limit - 1)))
-                : Optional.empty();
+        return sorted.size() > limit ? Optional.of(cursor.apply(sorted.get(limit - 1))) : Optional.empty();
     }
 
     /**
@@ -62,21 +56,23 @@ public final class Pages {
             Optional<String> cursor,
             int limit) {
         TreeMap<String, T> first = new TreeMap<>();
-        all.accept(
-                item -> {
-                    String key = id.apply(item);
-                    if (key.startsWith(prefix.orElse("")) && key.compareTo(cursor.orElse("")) > 0) {
-                        first.put(key, item);
-                    }
-                    if (first.size() > limit + 1) {
-                        first.pollLastEntry();
-                    }
-                });
+        all.accept(item -> {
+            String key = id.apply(item);
+            if (key.startsWith(prefix.orElse("")) && key.compareTo(cursor.orElse("")) > 0) {
+                first.put(key, item);
+            }
+            if (first.size() > limit + 1) {
+                first.pollLastEntry();
+            }
+        });
         return List.copyOf(first.values());
     }
 
     /** The items of all partitions, sorted by id. */
     public static <T> List<T> joined(List<List<T>> parts, Function<T, String> id) {
-        return parts.stream().flatMap(List::stream).sorted(Comparator.comparing(id)).toList();
+        return parts.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(id))
+                .toList();
     }
 }

@@ -17,15 +17,14 @@ import java.util.stream.Stream;
  * @param parts one for each component
  */
 record Properties(RecordKind kind, List<Part> parts) {
-    private static final ClassValue<Properties> ALL =
-            new ClassValue<>() {
-                @Override
-                protected Properties computeValue(Class<?> type) {
-                    RecordKind kind = RecordKind.of(type);
-                    return new Properties(
-                            kind, kind.components().stream().map(Properties::part).toList());
-                }
-            };
+    private static final ClassValue<Properties> ALL = new ClassValue<>() {
+        @Override
+        protected Properties computeValue(Class<?> type) {
+            RecordKind kind = RecordKind.of(type);
+            return new Properties(
+                    kind, kind.components().stream().map(Properties::part).toList());
+        }
+    };
 
     /** The form in which clients see a component. */
     private sealed interface Part {}
@@ -51,24 +50,19 @@ record Properties(RecordKind kind, List<Part> parts) {
             return new OfTenant();
         }
         Class<?> type = component.declared().getType();
-        boolean isFlattened =
-                type.isRecord()
-                        && !of(type).parts.stream().allMatch(part -> part instanceof Hidden);
+        boolean isFlattened = type.isRecord() && !of(type).parts.stream().allMatch(part -> part instanceof Hidden);
         return isFlattened ? new Flattened(of(type)) : new Hidden(component.where());
     }
 
     /** All properties in order, including those of flattened records. */
     List<ClientProperty> all() {
         return parts.stream()
-                .flatMap(
-                        part -> {
-                            if (part instanceof Flattened flattened) {
-                                return flattened.properties.all().stream();
-                            }
-                            return part instanceof Shown shown
-                                    ? Stream.of(shown.property)
-                                    : Stream.empty();
-                        })
+                .flatMap(part -> {
+                    if (part instanceof Flattened flattened) {
+                        return flattened.properties.all().stream();
+                    }
+                    return part instanceof Shown shown ? Stream.of(shown.property) : Stream.empty();
+                })
                 .toList();
     }
 
@@ -104,8 +98,7 @@ record Properties(RecordKind kind, List<Part> parts) {
     void checkAsked() {
         for (Part part : parts) {
             if (part instanceof Hidden hidden) {
-                throw new Invariant(
-                        hidden.where + " has neither @Property nor @Tenant, so no request has it");
+                throw new Invariant(hidden.where + " has neither @Property nor @Tenant, so no request has it");
             } else if (part instanceof Flattened flattened) {
                 flattened.properties.checkAsked();
             }

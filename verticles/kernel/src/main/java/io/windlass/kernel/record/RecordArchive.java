@@ -59,11 +59,7 @@ public final class RecordArchive {
     private final List<Blob> loaded = new ArrayList<>();
     private int depth;
 
-    RecordArchive(
-            int system,
-            TableSource source,
-            ArchiveStore store,
-            Records<Integer, ArchivedIndex.Root> roots) {
+    RecordArchive(int system, TableSource source, ArchiveStore store, Records<Integer, ArchivedIndex.Root> roots) {
         this.system = system;
         this.tables = new Rehearsal(source);
         this.store = store;
@@ -80,18 +76,15 @@ public final class RecordArchive {
      *
      * @param kept about how many rows stay in {@code main} although they are finished
      */
-    public <K, R> BundleKind<K, R> add(
-            Records<K, R> main, int kept, BundleKind.Finished<R> finished) {
+    public <K, R> BundleKind<K, R> add(Records<K, R> main, int kept, BundleKind.Finished<R> finished) {
         BundleKind<K, R> kind = new BundleKind<>(this, kinds.size(), main, kept, finished);
         kinds.add(kind);
         return kind;
     }
 
     /** Adds an index of a table's archived rows. The order of the calls is a disk format. */
-    public <R> ArchivedIndex<R> index(
-            Records<?, R> records, ToLongFunction<R> groupOf, ToLongFunction<R> orderOf) {
-        ArchivedIndex<R> index =
-                new ArchivedIndex<>(this, indexes.size(), records, groupOf, orderOf);
+    public <R> ArchivedIndex<R> index(Records<?, R> records, ToLongFunction<R> groupOf, ToLongFunction<R> orderOf) {
+        ArchivedIndex<R> index = new ArchivedIndex<>(this, indexes.size(), records, groupOf, orderOf);
         indexes.add(index);
         return index;
     }
@@ -166,8 +159,7 @@ public final class RecordArchive {
         if (!(again instanceof Outcome.Logged<S> logged)) {
             return again;
         }
-        Event<S> restored =
-                new ArchiveEvent.Restored<>(system, rehearse(again, state, shifted, met));
+        Event<S> restored = new ArchiveEvent.Restored<>(system, rehearse(again, state, shifted, met));
         return new Outcome.Logged<>(
                 Stream.concat(Stream.of(restored), logged.events().stream()).toList());
     }
@@ -179,18 +171,16 @@ public final class RecordArchive {
         }
         List<Event<S>> events = logged.events();
         int last = events.size() - 1;
-        return read(
-                () -> {
-                    known.forEach(this::loadIfNewest);
-                    tables.run(
-                            () -> {
-                                for (int i = 0; i <= last; i++) {
-                                    events.get(i).evolve(state, later(moment, i));
-                                }
-                                events.get(last).answer(state, later(moment, last));
-                            });
-                    return List.copyOf(loaded);
-                });
+        return read(() -> {
+            known.forEach(this::loadIfNewest);
+            tables.run(() -> {
+                for (int i = 0; i <= last; i++) {
+                    events.get(i).evolve(state, later(moment, i));
+                }
+                events.get(last).answer(state, later(moment, last));
+            });
+            return List.copyOf(loaded);
+        });
     }
 
     private static Moment later(Moment moment, int events) {
@@ -253,8 +243,7 @@ public final class RecordArchive {
     }
 
     /** The event that archives those of a command's bundles that are finished. */
-    <S extends ArchiveState> Optional<Event<S>> pack(
-            ArchiveCommand.Archive<S> command, long nowNanos) {
+    <S extends ArchiveState> Optional<Event<S>> pack(ArchiveCommand.Archive<S> command, long nowNanos) {
         ArchiveStore.Batch batch = store.batch();
         List<Bundle> bundles = new ArrayList<>();
         List<Long> references = new ArrayList<>();
@@ -277,9 +266,7 @@ public final class RecordArchive {
         indexes.forEach(index -> index.add(bundles, references, batch).ifPresent(tops::add));
         return bundles.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new ArchiveEvent.Archived<>(
-                                command, blobs, batch.from(blobs.size()), tops));
+                : Optional.of(new ArchiveEvent.Archived<>(command, blobs, batch.from(blobs.size()), tops));
     }
 
     void apply(ArchiveEvent.Archived<?> event, long sequence) {

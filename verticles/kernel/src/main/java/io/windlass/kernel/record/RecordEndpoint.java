@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
  * @param access the scope that an API key needs
  * @param summary a one-line description
  */
-public record RecordEndpoint(
-        int number, Endpoint.Method method, String path, Access access, String summary) {
+public record RecordEndpoint(int number, Endpoint.Method method, String path, Access access, String summary) {
 
     /** Declares a GET endpoint. */
     public static RecordEndpoint get(int number, String path, Access access, String summary) {
@@ -74,16 +73,12 @@ public record RecordEndpoint(
             BiFunction<C, Request, Read<Command<S>>> command,
             Answer.Success... successes) {
         RecordRequest<C> request = RecordRequest.of(form, method, path);
-        Verb<S> verb =
-                new Verb.Submit<>(
-                        result(answer),
-                        successes.length == 0 ? List.of(Answer.Success.DONE) : List.of(successes),
-                        read -> {
-                            C made = request.read(read);
-                            Route route = request.route(made, read.tenant());
-                            return command.apply(made, read)
-                                    .then(one -> Read.good(new Verb.Intent<>(route, one)));
-                        });
+        Verb<S> verb = new Verb.Submit<>(
+                result(answer), successes.length == 0 ? List.of(Answer.Success.DONE) : List.of(successes), read -> {
+                    C made = request.read(read);
+                    Route route = request.route(made, read.tenant());
+                    return command.apply(made, read).then(one -> Read.good(new Verb.Intent<>(route, one)));
+                });
         return endpoint(request, request.id().isPresent(), verb);
     }
 
@@ -93,8 +88,7 @@ public record RecordEndpoint(
      *
      * @param answer the body of a success
      */
-    public <S, Q extends Record & Question<S>> Endpoint<S> asks(
-            Class<Q> question, Class<? extends Record> answer) {
+    public <S, Q extends Record & Question<S>> Endpoint<S> asks(Class<Q> question, Class<? extends Record> answer) {
         return asks(question, answer, (made, request) -> made);
     }
 
@@ -105,35 +99,23 @@ public record RecordEndpoint(
      * @param answer the body of a success
      */
     public <S, Q extends Record> Endpoint<S> asks(
-            Class<Q> form,
-            Class<? extends Record> answer,
-            BiFunction<Q, Request, Question<S>> question) {
+            Class<Q> form, Class<? extends Record> answer, BiFunction<Q, Request, Question<S>> question) {
         RecordRequest<Q> request = RecordRequest.of(form, method, path);
-        Verb<S> verb =
-                new Verb.Ask<>(
-                        result(answer),
-                        read -> {
-                            Q made = request.read(read);
-                            return Read.good(
-                                    new Verb.Inquiry<>(
-                                            request.route(made, read.tenant()),
-                                            question.apply(made, read)));
-                        });
+        Verb<S> verb = new Verb.Ask<>(result(answer), read -> {
+            Q made = request.read(read);
+            return Read.good(new Verb.Inquiry<>(request.route(made, read.tenant()), question.apply(made, read)));
+        });
         return endpoint(request, false, verb);
     }
 
     /** Builds an endpoint that parses a request into {@code form} and runs the plan made of it. */
     public <S, R> Endpoint<S> runs(
-            Class<R> form,
-            Result answer,
-            Answer.Success success,
-            BiFunction<R, Request, Read<Plan<S>>> plan) {
+            Class<R> form, Result answer, Answer.Success success, BiFunction<R, Request, Read<Plan<S>>> plan) {
         RecordRequest<R> request = RecordRequest.of(form, method, path);
         return endpoint(
                 request,
                 false,
-                new Verb.Run<S>(
-                        answer, List.of(success), read -> plan.apply(request.read(read), read)));
+                new Verb.Run<S>(answer, List.of(success), read -> plan.apply(request.read(read), read)));
     }
 
     /**
@@ -143,25 +125,16 @@ public record RecordEndpoint(
      * @param item the endpoint of a single command, made by {@link #submits}
      */
     public <S> Endpoint<S> batches(String member, Endpoint<S> item) {
-        List<Field<?>> fields =
-                item.fields().stream()
-                        .filter(field -> field.place() == Field.Place.PATH)
-                        .filter(field -> path.contains("{" + field.name() + "}"))
-                        .collect(Collectors.toList());
+        List<Field<?>> fields = item.fields().stream()
+                .filter(field -> field.place() == Field.Place.PATH)
+                .filter(field -> path.contains("{" + field.name() + "}"))
+                .collect(Collectors.toList());
         Verb<S> verb = new Verb.Batch<>(member, item, (Verb.Submit<S>) item.verb());
-        return new Endpoint<>(
-                number, method, path, access, summary, fields, Optional.empty(), verb);
+        return new Endpoint<>(number, method, path, access, summary, fields, Optional.empty(), verb);
     }
 
     private <S> Endpoint<S> endpoint(RecordRequest<?> request, boolean hasId, Verb<S> verb) {
         return new Endpoint<>(
-                number,
-                method,
-                path,
-                access,
-                summary,
-                request.fields(),
-                hasId ? request.id() : Optional.empty(),
-                verb);
+                number, method, path, access, summary, request.fields(), hasId ? request.id() : Optional.empty(), verb);
     }
 }

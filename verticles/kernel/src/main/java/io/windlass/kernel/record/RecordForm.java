@@ -76,11 +76,7 @@ record RecordForm(Properties properties) implements ClientForm, FieldType<Object
         return out -> {
             out.text("type", "object");
             out.object(
-                    "properties",
-                    members ->
-                            properties
-                                    .all()
-                                    .forEach(one -> members.object(one.name(), one.schema())));
+                    "properties", members -> properties.all().forEach(one -> members.object(one.name(), one.schema())));
             out.texts(
                     "required",
                     properties.all().stream()

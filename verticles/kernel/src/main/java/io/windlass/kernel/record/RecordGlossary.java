@@ -25,8 +25,7 @@ public final class RecordGlossary {
     private void add(Properties properties) {
         for (ClientProperty property : properties.all()) {
             sentences.putIfAbsent(property.name(), property.about().value());
-            ClientForm form =
-                    property.form() instanceof ListForm list ? list.item() : property.form();
+            ClientForm form = property.form() instanceof ListForm list ? list.item() : property.form();
             if (form instanceof RecordForm record) {
                 add(record.properties());
             }

@@ -14,18 +14,17 @@ import java.util.List;
  * @param components in the order of their declaration
  */
 record RecordKind(Class<?> type, List<Component> components) implements Kind {
-    private static final ClassValue<RecordKind> ALL =
-            new ClassValue<>() {
-                @Override
-                protected RecordKind computeValue(Class<?> type) {
-                    Invariant.hold(type.isRecord(), type.getName() + " is not a record");
-                    return new RecordKind(
-                            type,
-                            Arrays.stream(type.getRecordComponents())
-                                    .map(one -> component(type, one))
-                                    .toList());
-                }
-            };
+    private static final ClassValue<RecordKind> ALL = new ClassValue<>() {
+        @Override
+        protected RecordKind computeValue(Class<?> type) {
+            Invariant.hold(type.isRecord(), type.getName() + " is not a record");
+            return new RecordKind(
+                    type,
+                    Arrays.stream(type.getRecordComponents())
+                            .map(one -> component(type, one))
+                            .toList());
+        }
+    };
 
     static RecordKind of(Class<?> type) {
         return ALL.get(type);
@@ -57,17 +56,17 @@ record RecordKind(Class<?> type, List<Component> components) implements Kind {
         Object[] values = new Object[components.size()];
         for (int i = 0; i < values.length; i++) {
             Component component = components.get(i);
-            values[i] =
-                    component.since() > version
-                            ? component.kind().nothing()
-                            : component.kind().read(source, version);
+            values[i] = component.since() > version
+                    ? component.kind().nothing()
+                    : component.kind().read(source, version);
         }
         return Handles.make(type, values);
     }
 
     @Override
     public Object nothing() {
-        return Handles.make(type, components.stream().map(one -> one.kind().nothing()).toArray());
+        return Handles.make(
+                type, components.stream().map(one -> one.kind().nothing()).toArray());
     }
 
     @Override

@@ -39,11 +39,8 @@ public final class RecordRequest<R> {
         for (ClientProperty property : request.properties.all()) {
             boolean isInPath = path.contains("{" + property.name() + "}");
             inPath += isInPath ? 1 : 0;
-            Object other =
-                    request.fields.put(
-                            property.name(), property.field(isInPath ? Field.Place.PATH : rest));
-            Invariant.hold(
-                    other == null, type.getSimpleName() + " has two properties " + property.name());
+            Object other = request.fields.put(property.name(), property.field(isInPath ? Field.Place.PATH : rest));
+            Invariant.hold(other == null, type.getSimpleName() + " has two properties " + property.name());
         }
         Invariant.hold(
                 inPath == path.chars().filter(c -> c == '{').count(),
@@ -72,13 +69,11 @@ public final class RecordRequest<R> {
 
     /** Builds the record from {@code request}. */
     public R read(Request request) {
-        return type.cast(
-                properties.make(
-                        request.tenant(),
-                        property ->
-                                request.find(fields.get(property.name()))
-                                        .or(property::otherwise)
-                                        .orElseThrow()));
+        return type.cast(properties.make(
+                request.tenant(),
+                property -> request.find(fields.get(property.name()))
+                        .or(property::otherwise)
+                        .orElseThrow()));
     }
 
     /**

@@ -63,10 +63,9 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         skip(end);
         this.words = end.count();
         this.hasText = end.hasText();
-        this.tenants =
-                Tenants.exist(row.type())
-                        ? Optional.of(cut -> one -> Tenants.of(one).orElseThrow())
-                        : Optional.empty();
+        this.tenants = Tenants.exist(row.type())
+                ? Optional.of(cut -> one -> Tenants.of(one).orElseThrow())
+                : Optional.empty();
     }
 
     private void skip(RowPlace place) {
@@ -90,13 +89,11 @@ public final class RecordTable<K, R> implements RowType<long[]> {
      *     or {@code String}
      * @param row the record's class
      */
-    public static <K, R extends Record> RecordTable<K, R> of(
-            String name, Class<K> key, Class<R> row) {
+    public static <K, R extends Record> RecordTable<K, R> of(String name, Class<K> key, Class<R> row) {
         RecordKind kind = RecordKind.of(row);
         Kind first = kind.components().get(0).kind();
         Invariant.hold(
-                first.equals(Kinds.of(key, name)),
-                "the first component of " + row.getSimpleName() + " is not its key");
+                first.equals(Kinds.of(key, name)), "the first component of " + row.getSimpleName() + " is not its key");
         Bounds.check(kind);
         return new RecordTable<>(name, kind, first);
     }
@@ -105,20 +102,14 @@ public final class RecordTable<K, R> implements RowType<long[]> {
      * Completes the declaration of rows that name no tenant, but the number of a row in {@code
      * owners} that does. Their memory counts for that tenant.
      */
-    public <O> RecordTable<K, R> ownedBy(
-            RecordTable<?, O> owners, ToIntFunction<O> number, ToIntFunction<R> owner) {
-        tenants =
-                Optional.of(
-                        cut -> {
-                            Map<Integer, Integer> byNumber = new HashMap<>();
-                            owners.forEach(
-                                    cut,
-                                    one ->
-                                            byNumber.put(
-                                                    number.applyAsInt(one),
-                                                    Tenants.of(one).orElseThrow()));
-                            return one -> byNumber.get(owner.applyAsInt(one));
-                        });
+    public <O> RecordTable<K, R> ownedBy(RecordTable<?, O> owners, ToIntFunction<O> number, ToIntFunction<R> owner) {
+        tenants = Optional.of(cut -> {
+            Map<Integer, Integer> byNumber = new HashMap<>();
+            owners.forEach(
+                    cut,
+                    one -> byNumber.put(number.applyAsInt(one), Tenants.of(one).orElseThrow()));
+            return one -> byNumber.get(owner.applyAsInt(one));
+        });
         return this;
     }
 
@@ -138,22 +129,16 @@ public final class RecordTable<K, R> implements RowType<long[]> {
             return;
         }
         Function<R, Integer> tenantOf = tenants.get().apply(cut);
-        cut.forEach(
-                this,
-                one -> {
-                    long[] bytes = {(long) words * Long.BYTES + INDEX_BYTES};
-                    R decoded =
-                            record(
-                                    one,
-                                    reference -> {
-                                        byte[] text = cut.bytes(reference);
-                                        bytes[0] += text.length;
-                                        return text;
-                                    });
-                    // Rows whose owner is deleted are on their way out.
-                    Optional.ofNullable(tenantOf.apply(decoded))
-                            .ifPresent(tenant -> tenantBytes.accept(tenant, bytes[0]));
-                });
+        cut.forEach(this, one -> {
+            long[] bytes = {(long) words * Long.BYTES + INDEX_BYTES};
+            R decoded = record(one, reference -> {
+                byte[] text = cut.bytes(reference);
+                bytes[0] += text.length;
+                return text;
+            });
+            // Rows whose owner is deleted are on their way out.
+            Optional.ofNullable(tenantOf.apply(decoded)).ifPresent(tenant -> tenantBytes.accept(tenant, bytes[0]));
+        });
     }
 
     @Override

@@ -163,8 +163,7 @@ public final class Records<K, R> {
     }
 
     /** Decodes rows for a {@link RecordFollower}. */
-    private record Decoded<R>(RecordTable<?, R> table, RecordFollower<R> follower)
-            implements RowFollower {
+    private record Decoded<R>(RecordTable<?, R> table, RecordFollower<R> follower) implements RowFollower {
         private static final byte[] NO_TEXT = {};
 
         @Override

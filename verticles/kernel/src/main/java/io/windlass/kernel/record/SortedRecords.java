@@ -39,9 +39,7 @@ public final class SortedRecords<R> implements RecordFollower<R> {
         records.checkCommitted();
         return from > to
                 ? List.of()
-                : entries
-                        .subSet(new Entry(from, 0), true, new Entry(to, Integer.MAX_VALUE), true)
-                        .stream()
+                : entries.subSet(new Entry(from, 0), true, new Entry(to, Integer.MAX_VALUE), true).stream()
                         .limit(limit)
                         .map(entry -> records.at(entry.row))
                         .toList();

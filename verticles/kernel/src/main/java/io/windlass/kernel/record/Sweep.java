@@ -58,9 +58,7 @@ final class Sweep implements RowFollower {
         }
         Arrays.sort(ready, 0, found);
         int wanted = Math.min(PICKED_MAX, count - kept);
-        for (int i = 0;
-                i < found && picked.size() < wanted && i < UNFINISHED_MAX + 2 * picked.size();
-                i++) {
+        for (int i = 0; i < found && picked.size() < wanted && i < UNFINISHED_MAX + 2 * picked.size(); i++) {
             int row = (first + (int) (ready[i] % WINDOW)) % count;
             readyAt[row] = tick + AGAIN_TICKS;
             if (isFinished.test(row)) {

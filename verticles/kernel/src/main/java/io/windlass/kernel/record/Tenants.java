@@ -9,13 +9,12 @@ import java.util.OptionalInt;
 /** Finds the tenant of a record: its first {@code int} named {@code tenant}, at any depth. */
 final class Tenants {
     /** The getters that lead to the tenant; none if there is no tenant. */
-    private static final ClassValue<List<MethodHandle>> PATHS =
-            new ClassValue<>() {
-                @Override
-                protected List<MethodHandle> computeValue(Class<?> type) {
-                    return path(type);
-                }
-            };
+    private static final ClassValue<List<MethodHandle>> PATHS = new ClassValue<>() {
+        @Override
+        protected List<MethodHandle> computeValue(Class<?> type) {
+            return path(type);
+        }
+    };
 
     private Tenants() {}
 

@@ -12,8 +12,7 @@ import io.windlass.kernel.field.Result;
  * @param isText whether the value is a JSON string
  * @param teller writes the value
  */
-record ValueForm(FieldType<Object> type, String example, boolean isText, Teller teller)
-        implements ClientForm {
+record ValueForm(FieldType<Object> type, String example, boolean isText, Teller teller) implements ClientForm {
     /** Writes a value. */
     interface Teller {
         void tell(String name, Object value, DocumentWriter out);

@@ -50,11 +50,7 @@ public final class KeptScrub {
      * @param onChecked told after each round how many files could not be repaired
      */
     public KeptScrub(
-            PartitionPorts world,
-            LogSettings log,
-            long scrubNanos,
-            Consensus consensus,
-            IntConsumer onChecked) {
+            PartitionPorts world, LogSettings log, long scrubNanos, Consensus consensus, IntConsumer onChecked) {
         this.world = world;
         this.log = log;
         this.scrubNanos = scrubNanos;
@@ -81,20 +77,13 @@ public final class KeptScrub {
     private void begin(boolean checksAll) {
         boolean all = checksAll || damaged.contains(CATALOG);
         if (all || !damaged.isEmpty()) {
-            catalog()
-                    .ifPresent(
-                            kept -> {
-                                damaged.removeIf(name -> kept.find(name).isEmpty());
-                                left =
-                                        kept.files().stream()
-                                                .filter(
-                                                        file ->
-                                                                all
-                                                                        || damaged.contains(
-                                                                                file.name()))
-                                                .toList()
-                                                .iterator();
-                            });
+            catalog().ifPresent(kept -> {
+                damaged.removeIf(name -> kept.find(name).isEmpty());
+                left = kept.files().stream()
+                        .filter(file -> all || damaged.contains(file.name()))
+                        .toList()
+                        .iterator();
+            });
         }
         next();
     }
@@ -152,19 +141,13 @@ public final class KeptScrub {
         }
         report(file.name(), found);
         world.partitionLoop()
-                .execute(
-                        () ->
-                                consensus.repair(
-                                        file.name(),
-                                        isDone ->
-                                                world.readerLoop()
-                                                        .execute(() -> checked(file, isDone))));
+                .execute(() -> consensus.repair(
+                        file.name(), isDone -> world.readerLoop().execute(() -> checked(file, isDone))));
     }
 
     private void report(long name, IOException found) {
         if (damaged.add(name)) {
-            String damage =
-                    found instanceof DamagedLogException one ? one.damage() : found.toString();
+            String damage = found instanceof DamagedLogException one ? one.damage() : found.toString();
             LOG.error("partition {} has a damaged log: {}", log.partition(), damage);
         }
     }

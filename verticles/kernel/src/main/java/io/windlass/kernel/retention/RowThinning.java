@@ -53,10 +53,9 @@ public final class RowThinning {
             }
             String table = left.firstKey();
             Set<Long> live = left.get(table);
-            List<SealedFileInfo> files =
-                    cut.holdings().stream()
-                            .filter(file -> file.shape().table().equals(table))
-                            .toList();
+            List<SealedFileInfo> files = cut.holdings().stream()
+                    .filter(file -> file.shape().table().equals(table))
+                    .toList();
             Thinned before = thinned.get(table);
             int from = before != null && live.containsAll(before.scopes) ? before.files : 0;
             if (work.isEmpty() && from < files.size()) {

@@ -39,16 +39,15 @@ final class SpaceSurvey {
         this.needed = new long[files.size()];
         this.segmentBytes = segmentBytes;
         long[] ends = files.stream().mapToLong(KeptFiles.Entry::end).toArray();
-        events.forEachRange(
-                range -> {
-                    int found = Arrays.binarySearch(ends, range.first());
-                    for (int i = found < 0 ? -found - 1 : found + 1;
-                            i < ends.length && files.get(i).first() <= range.last();
-                            i++) {
-                        // The extra byte tells a file that is touched from one that is not.
-                        needed[i] += range.within(files.get(i).first(), ends[i] - 1).bytes() + 1;
-                    }
-                });
+        events.forEachRange(range -> {
+            int found = Arrays.binarySearch(ends, range.first());
+            for (int i = found < 0 ? -found - 1 : found + 1;
+                    i < ends.length && files.get(i).first() <= range.last();
+                    i++) {
+                // The extra byte tells a file that is touched from one that is not.
+                needed[i] += range.within(files.get(i).first(), ends[i] - 1).bytes() + 1;
+            }
+        });
     }
 
     /** Sets the circumstances: the {@link #estimates} of a while ago, and the state of the disk. */
@@ -98,11 +97,10 @@ final class SpaceSurvey {
      * which a full disk has room for first, and its small neighbours. Empty if none pays.
      */
     List<KeptFiles.Entry> rewrite(int count, IntPredicate isAllowed) {
-        Optional<Integer> best =
-                IntStream.range(0, count)
-                        .filter(i -> gain(i) > 0 && isAllowed.test(i))
-                        .boxed()
-                        .min(Comparator.comparingLong(i -> needed[i]));
+        Optional<Integer> best = IntStream.range(0, count)
+                .filter(i -> gain(i) > 0 && isAllowed.test(i))
+                .boxed()
+                .min(Comparator.comparingLong(i -> needed[i]));
         if (best.isEmpty()) {
             return List.of();
         }
@@ -121,9 +119,7 @@ final class SpaceSurvey {
      * A file is copied along only with one of about its size, so each event is copied a few times.
      */
     private boolean joins(int file, long bytes) {
-        boolean isCheap =
-                gain(file) > 0
-                        || files.get(file).bytes() <= 2 * bytes + segmentBytes / GAIN_FRACTION;
+        boolean isCheap = gain(file) > 0 || files.get(file).bytes() <= 2 * bytes + segmentBytes / GAIN_FRACTION;
         return isCheap && bytes + needed[file] <= segmentBytes / (isDiskShort ? GAIN_FRACTION : 2);
     }
 }

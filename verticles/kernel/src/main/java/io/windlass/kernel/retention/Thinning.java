@@ -55,8 +55,7 @@ public final class Thinning {
      * @param rewrite files to rewrite, if the catalog and the log are as planned already
      * @param neededBytes the estimate for them
      */
-    public record Step(
-            KeptFiles kept, long blockedBytes, List<KeptFiles.Entry> rewrite, long neededBytes) {}
+    public record Step(KeptFiles kept, long blockedBytes, List<KeptFiles.Entry> rewrite, long neededBytes) {}
 
     public Thinning(PartitionPorts world, LogSettings log) {
         this.world = world;
@@ -75,13 +74,11 @@ public final class Thinning {
     }
 
     /** Plans the next change; empty if there can be none yet. */
-    public Optional<Step> plan(List<History.Begin> segments, NeededEvents<?> events, Bounds bounds)
-            throws IOException {
+    public Optional<Step> plan(List<History.Begin> segments, NeededEvents<?> events, Bounds bounds) throws IOException {
         KeptFiles kept = catalog();
         if (kept.logStart().segment() > segments.get(0).segment()) {
             // An interrupted change is finished first: one snapshot may have its start already.
-            boolean mayFinish =
-                    kept.logStart().segment() <= bounds.most && segments.contains(kept.logStart());
+            boolean mayFinish = kept.logStart().segment() <= bounds.most && segments.contains(kept.logStart());
             return mayFinish ? Optional.of(new Step(kept, 0, List.of(), 0)) : Optional.empty();
         }
         List<KeptFiles.Entry> files = new ArrayList<>(kept.files());
@@ -95,35 +92,23 @@ public final class Thinning {
         boolean waits = !isShort && survey.gain(0, files.size()) < survey.needed(0, files.size());
         long wanted = waits ? bounds.lacked : Long.MAX_VALUE;
         int ended = ended(survey, first, segments, Math.min(wanted, bounds.most), bounds.mayKeep);
-        long blocked =
-                survey.gain(
-                        first + ended,
-                        first + ended(survey, first, segments, wanted, bounds.mayKeep));
-        List<KeptFiles.Entry> live =
-                IntStream.range(0, first + ended)
-                        .filter(i -> !survey.isDead(i))
-                        .mapToObj(files::get)
-                        .toList();
+        long blocked = survey.gain(first + ended, first + ended(survey, first, segments, wanted, bounds.mayKeep));
+        List<KeptFiles.Entry> live = IntStream.range(0, first + ended)
+                .filter(i -> !survey.isDead(i))
+                .mapToObj(files::get)
+                .toList();
         KeptFiles next = new KeptFiles(segments.get(ended), kept.nextName(), live);
         List<KeptFiles.Entry> rewrite =
-                ended == 0 && live.size() == first
-                        ? survey.rewrite(first, i -> !isResting(files.get(i)))
-                        : List.of();
-        return Optional.of(
-                new Step(
-                        next,
-                        blocked,
-                        rewrite,
-                        rewrite.stream().mapToLong(file -> latest.get(file.name())).sum()));
+                ended == 0 && live.size() == first ? survey.rewrite(first, i -> !isResting(files.get(i))) : List.of();
+        return Optional.of(new Step(
+                next,
+                blocked,
+                rewrite,
+                rewrite.stream().mapToLong(file -> latest.get(file.name())).sum()));
     }
 
     /** The number of segments up to the last one that is worth leaving the log. */
-    private static int ended(
-            SpaceSurvey survey,
-            int first,
-            List<History.Begin> segments,
-            long most,
-            boolean mayKeep) {
+    private static int ended(SpaceSurvey survey, int first, List<History.Begin> segments, long most, boolean mayKeep) {
         int ended = 0;
         for (int i = 0;
                 i + 1 < segments.size()
@@ -146,13 +131,8 @@ public final class Thinning {
                 }
             }
             long bytes = segmentSizes.get(begin.segment());
-            sealed.add(
-                    new KeptFiles.Entry(
-                            begin.segment(),
-                            begin.firstSequence(),
-                            segments.get(i + 1).firstSequence(),
-                            bytes,
-                            bytes));
+            sealed.add(new KeptFiles.Entry(
+                    begin.segment(), begin.firstSequence(), segments.get(i + 1).firstSequence(), bytes, bytes));
         }
         return sealed;
     }
@@ -185,14 +165,12 @@ public final class Thinning {
      */
     public List<String> strays(KeptFiles kept) throws IOException {
         Set<Long> named = names(kept);
-        Stream<String> segments =
-                log.plainSegments(world.disk()).stream()
-                        .filter(segment -> segment < kept.logStart().segment())
-                        .map(log::path);
-        Stream<String> unnamed =
-                place.plainSegments(world.disk()).stream()
-                        .filter(name -> !named.contains(name))
-                        .map(place::path);
+        Stream<String> segments = log.plainSegments(world.disk()).stream()
+                .filter(segment -> segment < kept.logStart().segment())
+                .map(log::path);
+        Stream<String> unnamed = place.plainSegments(world.disk()).stream()
+                .filter(name -> !named.contains(name))
+                .map(place::path);
         return Stream.concat(segments, unnamed).toList();
     }
 
@@ -226,10 +204,10 @@ public final class Thinning {
         long retry = world.clock().monotonicNanos() + RETRY_NANOS;
         step.rewrite.forEach(file -> restingUntil.put(file.name(), retry));
         if (!world.disk().hasRoom(step.neededBytes)) {
-            throw new IOException("no space to rewrite " + place.path(step.rewrite.get(0).name()));
+            throw new IOException(
+                    "no space to rewrite " + place.path(step.rewrite.get(0).name()));
         }
-        return new Rewrite(
-                step, sieve, world.disk().draft(place.path(step.kept.nextName()), DRAFT_BYTES));
+        return new Rewrite(step, sieve, world.disk().draft(place.path(step.kept.nextName()), DRAFT_BYTES));
     }
 
     /** The writing of one file, in steps. */
@@ -241,13 +219,8 @@ public final class Thinning {
         private Rewrite(Step step, KeptRewrite.Sieve sieve, DiskDraft draft) {
             this.step = step;
             this.draft = draft;
-            this.work =
-                    new KeptRewrite(
-                            KeptFiles.reader(world.disk(), log),
-                            step.rewrite,
-                            step.kept.nextName(),
-                            sieve,
-                            draft::append);
+            this.work = new KeptRewrite(
+                    KeptFiles.reader(world.disk(), log), step.rewrite, step.kept.nextName(), sieve, draft::append);
         }
 
         /** Takes the next step; false after the last. It stops before the wallet is refused. */
@@ -268,8 +241,7 @@ public final class Thinning {
         /** The catalog with the complete file. */
         public KeptFiles result() {
             return step.kept.replacing(
-                    step.rewrite,
-                    Optional.of(work.entry(step.neededBytes)).filter(file -> work.hasEvents()));
+                    step.rewrite, Optional.of(work.entry(step.neededBytes)).filter(file -> work.hasEvents()));
         }
 
         @Override

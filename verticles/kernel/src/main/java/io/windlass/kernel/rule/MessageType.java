@@ -14,8 +14,7 @@ import java.util.function.Function;
  * @param reader reads what {@code write} wrote
  * @param <M> commands or events of one feature
  */
-public record MessageType<M>(
-        int number, int version, int format, String name, Function<Source, ? extends M> reader) {
+public record MessageType<M>(int number, int version, int format, String name, Function<Source, ? extends M> reader) {
     /** Reads a message body. */
     public M read(Source source) {
         return reader.apply(source);

@@ -27,8 +27,7 @@ public sealed interface Outcome<S> {
 
         /** The same outcome, with {@code first} logged before it. */
         public Logged<S> behind(Event<S> first) {
-            return new Logged<>(
-                    join(first, events), fallback.isEmpty() ? fallback : join(first, fallback));
+            return new Logged<>(join(first, events), fallback.isEmpty() ? fallback : join(first, fallback));
         }
 
         private static <S> List<Event<S>> join(Event<S> first, List<Event<S>> rest) {

@@ -47,8 +47,7 @@ public final class DeskLines {
      * @param start the first line number; must differ for each start of the node
      * @param maker creates the desk
      */
-    public DeskLines(
-            int partitions, int start, Sender sender, Function<Outbox<Integer>, SignalDesk> maker) {
+    public DeskLines(int partitions, int start, Sender sender, Function<Outbox<Integer>, SignalDesk> maker) {
         this.lines = new Line[partitions];
         for (int i = 0; i < partitions; i++) {
             lines[i] = new Line();

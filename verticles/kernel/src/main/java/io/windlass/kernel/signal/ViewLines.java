@@ -72,27 +72,24 @@ public final class ViewLines {
 
     /** Sends pending signals to desks. */
     public void flush() {
-        lines.forEach(
-                (desk, line) -> {
-                    if (line.sink.length() > 0) {
-                        send(desk, line);
-                    }
-                });
+        lines.forEach((desk, line) -> {
+            if (line.sink.length() > 0) {
+                send(desk, line);
+            }
+        });
     }
 
     /** Runs periodic work and drops silent desks. Called several times a second. */
     public void turn(long nowNanos) {
         view.turn(nowNanos, this::to);
         flush();
-        lines.entrySet()
-                .removeIf(
-                        entry -> {
-                            boolean isGone = nowNanos - entry.getValue().heardNanos > SILENT_NANOS;
-                            if (isGone) {
-                                view.forget(entry.getKey());
-                            }
-                            return isGone;
-                        });
+        lines.entrySet().removeIf(entry -> {
+            boolean isGone = nowNanos - entry.getValue().heardNanos > SILENT_NANOS;
+            if (isGone) {
+                view.forget(entry.getKey());
+            }
+            return isGone;
+        });
     }
 
     /** Called when this node stops leading the partition. */

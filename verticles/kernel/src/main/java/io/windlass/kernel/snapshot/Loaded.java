@@ -20,10 +20,6 @@ public record Loaded(StartPoint from, long timeNanos, List<Begin> segments, long
     }
 
     static Loaded of(Manifest manifest) {
-        return new Loaded(
-                manifest.startPoint(),
-                manifest.last().timeNanos(),
-                manifest.segments(),
-                manifest.bytes());
+        return new Loaded(manifest.startPoint(), manifest.last().timeNanos(), manifest.segments(), manifest.bytes());
     }
 }

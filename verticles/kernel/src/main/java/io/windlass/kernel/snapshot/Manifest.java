@@ -94,7 +94,8 @@ record Manifest(int partition, Last last, long digest, Base base, List<Part> par
 
     /** Returns a copy without the segments before {@code segment}. */
     Manifest since(long segment) {
-        List<Begin> kept = segments().stream().filter(begin -> begin.segment() >= segment).toList();
+        List<Begin> kept =
+                segments().stream().filter(begin -> begin.segment() >= segment).toList();
         return new Manifest(partition, last, digest, new Base(kept, holdings()), parts);
     }
 
@@ -147,8 +148,7 @@ record Manifest(int partition, Last last, long digest, Base base, List<Part> par
         long digest = source.u64();
         FrameLocation place = new FrameLocation(source.u64(), source.u64());
         List<Begin> segments = new ArrayList<>();
-        IntStream.range(0, source.u32())
-                .forEach(i -> segments.add(new Begin(source.u64(), source.u64())));
+        IntStream.range(0, source.u32()).forEach(i -> segments.add(new Begin(source.u64(), source.u64())));
         List<SealedFileInfo> holdings = new ArrayList<>();
         IntStream.range(0, source.u32()).forEach(i -> holdings.add(SealedFileInfo.read(source)));
         List<Part> parts = new ArrayList<>();

@@ -38,8 +38,7 @@ final class PartWriter implements Closeable {
 
     /** Describes the part in the manifest's terms. */
     Manifest.Part written() {
-        return new Manifest.Part(
-                part.table(), part.words(), part.count(), length, (int) crc.getValue());
+        return new Manifest.Part(part.table(), part.words(), part.count(), length, (int) crc.getValue());
     }
 
     /** Discards the file unless it is complete. */

@@ -21,23 +21,22 @@ public final class ReplayStart {
      * @param untilNanos 0 for no daily snapshot
      * @return empty if the replay begins with the first event
      */
-    public static Optional<Loaded> load(
-            ReadableDisk disk, LogSettings log, Tables tables, long untilNanos) throws IOException {
+    public static Optional<Loaded> load(ReadableDisk disk, LogSettings log, Tables tables, long untilNanos)
+            throws IOException {
         Optional<Loaded> daily = loadNewest(disk, SnapshotFiles.daily(log), tables, untilNanos);
         if (daily.isPresent() || log.firstSegment(disk) == 1) {
             return daily;
         }
         SnapshotFiles files = new SnapshotFiles(disk, log);
-        long oldest =
-                files.sequences().stream()
-                        .min(Long::compare)
-                        .orElseThrow(() -> new IOException(files.directory + " is empty"));
+        long oldest = files.sequences().stream()
+                .min(Long::compare)
+                .orElseThrow(() -> new IOException(files.directory + " is empty"));
         return Optional.of(load(files, files.manifest(oldest), tables));
     }
 
     /** Fills empty tables with the newest snapshot beside a log up to a time, if there is one. */
-    public static Optional<Loaded> loadNewest(
-            ReadableDisk disk, LogSettings log, Tables tables, long untilNanos) throws IOException {
+    public static Optional<Loaded> loadNewest(ReadableDisk disk, LogSettings log, Tables tables, long untilNanos)
+            throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, log);
         for (long sequence : files.sequences()) {
             Manifest manifest = files.manifest(sequence);
@@ -53,8 +52,7 @@ public final class ReplayStart {
      *
      * @param oldestEntry the entry after which the replica reads its log
      */
-    public static long restartSegment(ReadableDisk disk, LogSettings log, long oldestEntry)
-            throws IOException {
+    public static long restartSegment(ReadableDisk disk, LogSettings log, long oldestEntry) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, log);
         List<Long> sequences = files.sequences();
         if (sequences.size() < 2) {
@@ -67,8 +65,7 @@ public final class ReplayStart {
                 .orElse(0);
     }
 
-    private static Loaded load(SnapshotFiles files, Manifest manifest, Tables tables)
-            throws IOException {
+    private static Loaded load(SnapshotFiles files, Manifest manifest, Tables tables) throws IOException {
         tables.ageing().begin(manifest.holdings(), table -> Filters.NONE);
         files.fill(tables, manifest);
         return Loaded.of(manifest);

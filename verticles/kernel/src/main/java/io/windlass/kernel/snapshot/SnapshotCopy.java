@@ -45,7 +45,8 @@ public final class SnapshotCopy {
     public Optional<Loaded> copyUpTo(long last) throws IOException {
         List<Long> tried = List.of();
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            List<Long> sequences = files.sequences().stream().filter(one -> one <= last).toList();
+            List<Long> sequences =
+                    files.sequences().stream().filter(one -> one <= last).toList();
             if (sequences.equals(tried)) {
                 return Optional.empty();
             }

@@ -98,8 +98,7 @@ class SnapshotFiles {
     }
 
     private byte[] read(String path) throws IOException {
-        return disk.read(path)
-                .orElseThrow(() -> new IOException("the file " + path + " is missing"));
+        return disk.read(path).orElseThrow(() -> new IOException("the file " + path + " is missing"));
     }
 
     static long sequence(String name) {

@@ -18,11 +18,9 @@ import java.util.Optional;
  * @param manifest the content of the manifest, whose file changes when old segments go
  * @param paths its parts and sealed files, which never change
  */
-public record SnapshotListing(
-        StartPoint from, String manifestPath, byte[] manifest, List<String> paths) {
+public record SnapshotListing(StartPoint from, String manifestPath, byte[] manifest, List<String> paths) {
     /** Lists the newest snapshot that includes no entry after {@code index}. */
-    public static Optional<SnapshotListing> newest(ReadableDisk disk, LogSettings log, long index)
-            throws IOException {
+    public static Optional<SnapshotListing> newest(ReadableDisk disk, LogSettings log, long index) throws IOException {
         SnapshotFiles files = new SnapshotFiles(disk, log);
         for (long sequence : files.sequences()) {
             Manifest manifest = files.manifest(sequence);
@@ -51,7 +49,6 @@ public record SnapshotListing(
             paths.add(files.partPath(sequence, part));
         }
         manifest.holdings().forEach(holding -> paths.add(sealed + "/" + holding.name()));
-        return new SnapshotListing(
-                manifest.startPoint(), files.manifestPath(sequence), manifest.encode(), paths);
+        return new SnapshotListing(manifest.startPoint(), files.manifestPath(sequence), manifest.encode(), paths);
     }
 }

@@ -123,10 +123,9 @@ public final class Snapshots {
      * than two.
      */
     public long segmentMax() throws IOException {
-        List<Long> sound =
-                files.sequences().stream()
-                        .filter(sequence -> !unusable.contains(sequence))
-                        .toList();
+        List<Long> sound = files.sequences().stream()
+                .filter(sequence -> !unusable.contains(sequence))
+                .toList();
         return sound.size() < KEPT
                 ? 0
                 : files.manifest(sound.get(KEPT - 1)).last().place().segment();
@@ -157,8 +156,7 @@ public final class Snapshots {
         // An open file would keep its space after its segment is archived.
         log.close();
         Moment moment = subject.moment();
-        Manifest.Last last =
-                new Manifest.Last(moment.sequence(), index, moment.timeNanos(), subject.place());
+        Manifest.Last last = new Manifest.Last(moment.sequence(), index, moment.timeNanos(), subject.place());
         Cut cut = subject.cut();
         return new Manifest(
                 partition,

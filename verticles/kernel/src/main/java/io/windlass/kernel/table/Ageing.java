@@ -59,7 +59,10 @@ public final class Ageing {
 
     /** The rows for the next file to write. */
     public Optional<RowsToSeal> due() {
-        return tables.values().stream().map(AgeingTable::due).flatMap(Optional::stream).findFirst();
+        return tables.values().stream()
+                .map(AgeingTable::due)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** The number of files still to write, including one in progress. */
@@ -108,7 +111,9 @@ public final class Ageing {
 
     /** The number of files of all tables. */
     public int files() {
-        return tables.values().stream().mapToInt(table -> table.holdings().size()).sum();
+        return tables.values().stream()
+                .mapToInt(table -> table.holdings().size())
+                .sum();
     }
 
     /** The number of files of a table. */
@@ -124,10 +129,9 @@ public final class Ageing {
     /** Resets the tables so that their only rows are those in the files {@code holdings}. */
     public void begin(List<SealedFileInfo> holdings, Function<String, Filters> filters) {
         for (AgeingTable<?> table : tables.values()) {
-            List<SealedFileInfo> own =
-                    holdings.stream()
-                            .filter(each -> each.shape().table().equals(table.type().name()))
-                            .toList();
+            List<SealedFileInfo> own = holdings.stream()
+                    .filter(each -> each.shape().table().equals(table.type().name()))
+                    .toList();
             table.begin(own, filters.apply(table.type().name()));
         }
     }

@@ -129,14 +129,12 @@ final class AgeingRows<R> implements Rows<R> {
             doubts.add(new PossiblyArchivedKey(name(), hash(key), key.time(type.timeWord()), key));
         }
         missed.clear();
-        named.settle(
-                filters,
-                number -> {
-                    Key key = named.key(number);
-                    if (!fetched.containsKey(key) && !inMemory.contains(key)) {
-                        doubts.add(named.doubt(type.name(), number));
-                    }
-                });
+        named.settle(filters, number -> {
+            Key key = named.key(number);
+            if (!fetched.containsKey(key) && !inMemory.contains(key)) {
+                doubts.add(named.doubt(type.name(), number));
+            }
+        });
     }
 
     /** Caches the result of a file lookup for {@code key}. */

@@ -151,11 +151,8 @@ final class AgeingTable<R> implements Table<R> {
         if (added == 0 || markedNanos == 0) {
             markedNanos = nowNanos;
         }
-        boolean isEnough =
-                added * type.words() * Long.BYTES >= EARLY_BYTES && added >= marked / EARLY_SHARE;
-        if (isEnough
-                && !type.isHot()
-                && (type.isCold() || nowNanos - markedNanos > added * SLOW_NANOS_PER_ROW)) {
+        boolean isEnough = added * type.words() * Long.BYTES >= EARLY_BYTES && added >= marked / EARLY_SHARE;
+        if (isEnough && !type.isHot() && (type.isCold() || nowNanos - markedNanos > added * SLOW_NANOS_PER_ROW)) {
             mark();
             early = marked;
         }
@@ -200,10 +197,7 @@ final class AgeingTable<R> implements Table<R> {
      */
     boolean leave(long newest, int most) {
         long end = Math.min(inFiles, committed.count() - newest);
-        long cold =
-                Math.min(
-                        type.isCold() ? inFiles : Math.min(inFiles, early),
-                        committed.count() - EARLY_KEPT);
+        long cold = Math.min(type.isCold() ? inFiles : Math.min(inFiles, early), committed.count() - EARLY_KEPT);
         long leaving = Math.max(Math.min(most, end - rows.left()), cold - rows.left());
         if (leaving <= 0) {
             return false;
@@ -246,8 +240,7 @@ final class AgeingTable<R> implements Table<R> {
     }
 
     /** The rows for one file, read by a worker. */
-    private record Oldest<R>(RowType<R> type, FrozenTable rows, int count, long digest)
-            implements RowsToSeal {
+    private record Oldest<R>(RowType<R> type, FrozenTable rows, int count, long digest) implements RowsToSeal {
         @Override
         public SealedFileInfo holding() {
             Shape shape = new Shape(type.name(), type.keyWords(), type.words());

@@ -160,9 +160,7 @@ final class AppendedTable<R> implements Table<R> {
         long[] chunk = chunks.writable(number);
         int at = chunks.offset(number);
         type.write(row, chunk, at);
-        int before =
-                index.findOrAdd(
-                        chunk[at], key(chunk, at, 1), key(chunk, at, 2), key(chunk, at, 3), number);
+        int before = index.findOrAdd(chunk[at], key(chunk, at, 1), key(chunk, at, 2), key(chunk, at, 3), number);
         Invariant.hold(before < 0, "duplicate key in an append-only table");
         return rowDigest.of(chunk, at);
     }
@@ -182,9 +180,7 @@ final class AppendedTable<R> implements Table<R> {
         @Override
         public Optional<R> find(Key key) {
             int row = rowOf(key);
-            return row < 0
-                    ? Optional.empty()
-                    : Optional.of(type.read(chunks.chunk(row), chunks.offset(row)));
+            return row < 0 ? Optional.empty() : Optional.of(type.read(chunks.chunk(row), chunks.offset(row)));
         }
 
         @Override

@@ -79,9 +79,7 @@ final class ByteRooms {
             }
         }
         long behind = byPosition.ceiling(to << SIZE_BITS);
-        if (behind != SortedLongs.NONE
-                && position(behind) == to
-                && to % CommittedBytes.CHUNK != 0) {
+        if (behind != SortedLongs.NONE && position(behind) == to && to % CommittedBytes.CHUNK != 0) {
             removeBlock(to, size(behind));
             to += size(behind);
         }

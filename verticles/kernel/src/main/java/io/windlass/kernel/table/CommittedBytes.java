@@ -42,8 +42,7 @@ final class CommittedBytes implements ByteStore {
     }
 
     static void checkLength(byte[] value) {
-        Invariant.hold(
-                value.length >= 1 && value.length <= 0xFFFF, "a byte string has 1 to 65,535 bytes");
+        Invariant.hold(value.length >= 1 && value.length <= 0xFFFF, "a byte string has 1 to 65,535 bytes");
     }
 
     static byte[] read(byte[][] chunks, long reference) {

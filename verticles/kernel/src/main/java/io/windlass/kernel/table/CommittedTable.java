@@ -34,9 +34,7 @@ final class CommittedTable<R> implements Rows<R> {
     @Override
     public Optional<R> find(Key key) {
         int row = numberOf(key);
-        return row < 0
-                ? Optional.empty()
-                : Optional.of(type.read(chunks.chunk(row), chunks.offset(row)));
+        return row < 0 ? Optional.empty() : Optional.of(type.read(chunks.chunk(row), chunks.offset(row)));
     }
 
     @Override
@@ -48,12 +46,7 @@ final class CommittedTable<R> implements Rows<R> {
     public void put(R row) {
         type.write(row, scratch, 0);
         int found =
-                index.findOrAdd(
-                        scratch[0],
-                        key(scratch, 0, 1),
-                        key(scratch, 0, 2),
-                        key(scratch, 0, 3),
-                        chunks.next());
+                index.findOrAdd(scratch[0], key(scratch, 0, 1), key(scratch, 0, 2), key(scratch, 0, 3), chunks.next());
         if (found < 0) {
             append(scratch, 0);
         } else {
@@ -211,13 +204,7 @@ final class CommittedTable<R> implements Rows<R> {
      * @param sumBefore the sum of the overwritten row
      */
     void put(long[] row, int from, long sumBefore) {
-        int found =
-                requireRow(
-                        index.likely(
-                                row[from],
-                                key(row, from, 1),
-                                key(row, from, 2),
-                                key(row, from, 3)));
+        int found = requireRow(index.likely(row[from], key(row, from, 1), key(row, from, 2), key(row, from, 3)));
         leaves(found);
         System.arraycopy(row, from, chunks.writable(found), chunks.offset(found), words);
         digest += rowDigest.change(sumBefore, row, from);
@@ -280,9 +267,7 @@ final class CommittedTable<R> implements Rows<R> {
 
     /** Prefetches the stored row that has the same key as the encoded {@code row}. */
     long touch(long[] row, int at) {
-        return type.keyWords() == 1
-                ? touchRow(row[at])
-                : touchHash(Key.hashAt(row, at, type.keyWords()));
+        return type.keyWords() == 1 ? touchRow(row[at]) : touchHash(Key.hashAt(row, at, type.keyWords()));
     }
 
     /** Prefetches the data that followers need when {@code row} is written. */

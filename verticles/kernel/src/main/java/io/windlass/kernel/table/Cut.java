@@ -18,11 +18,7 @@ public final class Cut {
     private final FrozenBytes bytes;
     private final long digest;
 
-    Cut(
-            Map<String, FrozenTable> tables,
-            List<SealedFileInfo> holdings,
-            FrozenBytes bytes,
-            long digest) {
+    Cut(Map<String, FrozenTable> tables, List<SealedFileInfo> holdings, FrozenBytes bytes, long digest) {
         this.tables = tables;
         this.holdings = holdings;
         this.bytes = bytes;

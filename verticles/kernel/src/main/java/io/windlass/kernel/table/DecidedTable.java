@@ -49,8 +49,7 @@ final class DecidedTable<R> implements Rows<R> {
     @Override
     public long touch(Key key) {
         return wantedHashes.add(key.hashCode())
-                ? wantedHashes.touch(pending::near)
-                        ^ wantedHashes.touch(committed::near, committed::nearRow)
+                ? wantedHashes.touch(pending::near) ^ wantedHashes.touch(committed::near, committed::nearRow)
                 : 0;
     }
 
@@ -133,9 +132,7 @@ final class DecidedTable<R> implements Rows<R> {
     @Override
     public long word(long key, int index) {
         int place = pending.find(key);
-        return place == 0
-                ? committed.word(key, index)
-                : pending.words(place)[pending.offset(place) + index];
+        return place == 0 ? committed.word(key, index) : pending.words(place)[pending.offset(place) + index];
     }
 
     @Override
@@ -144,9 +141,7 @@ final class DecidedTable<R> implements Rows<R> {
         if (place == 0) {
             return committed.word(key, index, otherwise);
         }
-        return pending.isEnd(place)
-                ? otherwise
-                : pending.words(place)[pending.offset(place) + index];
+        return pending.isEnd(place) ? otherwise : pending.words(place)[pending.offset(place) + index];
     }
 
     @Override

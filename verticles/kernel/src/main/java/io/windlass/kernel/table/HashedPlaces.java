@@ -25,16 +25,7 @@ final class HashedPlaces implements PendingPlaces {
 
     @Override
     public int find(long first, long second, long third, long fourth) {
-        return count == 0
-                ? 0
-                : (int)
-                        slots[
-                                slot(
-                                        first,
-                                        second,
-                                        third,
-                                        fourth,
-                                        Key.hash(first, second, third, fourth))];
+        return count == 0 ? 0 : (int) slots[slot(first, second, third, fourth, Key.hash(first, second, third, fourth))];
     }
 
     @Override
@@ -123,8 +114,7 @@ final class HashedPlaces implements PendingPlaces {
         int mask = slots.length - 1;
         int slot = hash & mask;
         while (slots[slot] != 0
-                && !(hash(slots[slot]) == hash
-                        && rows.matches((int) slots[slot], first, second, third, fourth))) {
+                && !(hash(slots[slot]) == hash && rows.matches((int) slots[slot], first, second, third, fourth))) {
             slot = (slot + 1) & mask;
         }
         return slot;

@@ -30,8 +30,7 @@ public record Key(long first, long second, long third, long fourth) {
     }
 
     /** Whether the first {@code keyWords} words of a row equal the given key. */
-    static boolean isAt(
-            long first, long second, long third, long fourth, long[] row, int at, int keyWords) {
+    static boolean isAt(long first, long second, long third, long fourth, long[] row, int at, int keyWords) {
         return row[at] == first
                 && (keyWords < 2 || row[at + 1] == second)
                 && (keyWords < 3 || row[at + 2] == third)
@@ -40,20 +39,12 @@ public record Key(long first, long second, long third, long fourth) {
 
     /** The hash of a row's key, which is its first {@code keyWords} words. */
     static int hashAt(long[] row, int at, int keyWords) {
-        return hash(
-                row[at],
-                word(row, at, keyWords, 1),
-                word(row, at, keyWords, 2),
-                word(row, at, keyWords, 3));
+        return hash(row[at], word(row, at, keyWords, 1), word(row, at, keyWords, 2), word(row, at, keyWords, 3));
     }
 
     /** The 64-bit hash of a row's key. */
     static long hash64At(long[] row, int at, int keyWords) {
-        return hash64(
-                row[at],
-                word(row, at, keyWords, 1),
-                word(row, at, keyWords, 2),
-                word(row, at, keyWords, 3));
+        return hash64(row[at], word(row, at, keyWords, 1), word(row, at, keyWords, 2), word(row, at, keyWords, 3));
     }
 
     /** One word of a row's key; 0 beyond {@code keyWords}. */

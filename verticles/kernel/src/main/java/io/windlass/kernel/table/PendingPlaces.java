@@ -7,9 +7,7 @@ package io.windlass.kernel.table;
 interface PendingPlaces {
     /** Creates the implementation that suits the keys of {@code type}. */
     static PendingPlaces of(RowType<?> type, PendingRows rows) {
-        return type.isNumbered()
-                ? new NumberedPlaces(rows)
-                : new HashedPlaces(rows, type.keyWords());
+        return type.isNumbered() ? new NumberedPlaces(rows) : new HashedPlaces(rows, type.keyWords());
     }
 
     /** The place of a key's newest row, or 0. */

@@ -86,9 +86,7 @@ public final class Rehearsal implements TableSource {
 
         @Override
         public Optional<R> find(Key key) {
-            return changed.containsKey(key)
-                    ? changed.get(key).map(words -> type.read(words, 0))
-                    : below.find(key);
+            return changed.containsKey(key) ? changed.get(key).map(words -> type.read(words, 0)) : below.find(key);
         }
 
         @Override
@@ -130,12 +128,8 @@ public final class Rehearsal implements TableSource {
             long[] words = new long[type.words()];
             type.write(row, words, 0);
             int count = type.keyWords();
-            Key key =
-                    new Key(
-                            words[0],
-                            Key.word(words, 0, count, 1),
-                            Key.word(words, 0, count, 2),
-                            Key.word(words, 0, count, 3));
+            Key key = new Key(
+                    words[0], Key.word(words, 0, count, 1), Key.word(words, 0, count, 2), Key.word(words, 0, count, 3));
             change(key, Optional.of(words), isNew || !contains(key) ? 1 : 0);
         }
 

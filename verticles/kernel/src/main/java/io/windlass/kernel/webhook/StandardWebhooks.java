@@ -40,16 +40,14 @@ public final class StandardWebhooks {
      * @param id the same for every attempt
      * @param seconds the time of the attempt since 1970
      */
-    public static HttpCall post(
-            int tenant, String url, List<String> secrets, String id, long seconds, String json) {
+    public static HttpCall post(int tenant, String url, List<String> secrets, String id, long seconds, String json) {
         Map<String, String> headers = new TreeMap<>();
         headers.put("Content-Type", "application/json");
         headers.put("webhook-id", id);
         headers.put("webhook-timestamp", Long.toString(seconds));
         String signed = id + "." + seconds + "." + json;
         for (String secret : secrets) {
-            String signature =
-                    "v1," + Base64.getEncoder().encodeToString(Hmac.of(key(secret), signed));
+            String signature = "v1," + Base64.getEncoder().encodeToString(Hmac.of(key(secret), signed));
             headers.merge("webhook-signature", signature, (first, next) -> first + " " + next);
         }
         return new HttpCall("POST", url, headers, json, tenant);

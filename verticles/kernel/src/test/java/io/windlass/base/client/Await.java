@@ -37,8 +37,7 @@ public final class Await {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .pollInterval(
-                        (polls, last) -> Duration.ofMillis(Math.min(2L * polls, PAUSE_MILLIS_MAX)))
+                .pollInterval((polls, last) -> Duration.ofMillis(Math.min(2L * polls, PAUSE_MILLIS_MAX)))
                 .atMost(TIMEOUT);
     }
 }

@@ -114,7 +114,8 @@ public final class BinaryClient implements AutoCloseable {
 
     /** Asks for handles. */
     public Frame resolve(String... names) throws IOException {
-        int bytes = List.of(names).stream().mapToInt(name -> 2 + utf8(name).length).sum();
+        int bytes =
+                List.of(names).stream().mapToInt(name -> 2 + utf8(name).length).sum();
         ByteBuffer payload = buffer(4 + bytes);
         payload.putShort((short) TRANSFERS).putShort((short) names.length);
         for (String name : names) {
@@ -132,8 +133,7 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /** Writes a frame. */
-    public BinaryClient send(int type, int items, long correlation, byte[] payload)
-            throws IOException {
+    public BinaryClient send(int type, int items, long correlation, byte[] payload) throws IOException {
         return send(frame(type, items, correlation, tenant, payload));
     }
 
@@ -174,15 +174,13 @@ public final class BinaryClient implements AutoCloseable {
         ByteBuffer header = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
         byte[] payload = new byte[header.getInt(8)];
         in.readFully(payload);
-        Frame frame =
-                new Frame(
-                        header.get(5),
-                        header.getInt(12),
-                        header.getLong(16),
-                        header.getInt(24),
-                        ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN));
-        byte[] again =
-                frame(frame.type(), frame.items(), frame.correlation(), frame.tenant(), payload);
+        Frame frame = new Frame(
+                header.get(5),
+                header.getInt(12),
+                header.getLong(16),
+                header.getInt(24),
+                ByteBuffer.wrap(payload).order(ByteOrder.LITTLE_ENDIAN));
+        byte[] again = frame(frame.type(), frame.items(), frame.correlation(), frame.tenant(), payload);
         if (!ByteBuffer.wrap(again, 0, HEADER_BYTES).equals(header)) {
             throw new AssertionError("a frame with another header than " + frame);
         }

@@ -12,15 +12,10 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 public final class DynamicTestTimeout implements InvocationInterceptor {
     @Override
     public void interceptDynamicTest(
-            Invocation<Void> invocation,
-            DynamicTestInvocationContext test,
-            ExtensionContext context)
-            throws Throwable {
+            Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) throws Throwable {
         // The build sets it in seconds, without a unit.
-        long seconds =
-                context.getConfigurationParameter(
-                                Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, Long::parseLong)
-                        .orElse(0L);
+        long seconds = context.getConfigurationParameter(Timeout.DEFAULT_TIMEOUT_PROPERTY_NAME, Long::parseLong)
+                .orElse(0L);
         if (seconds == 0) {
             invocation.proceed();
         } else {

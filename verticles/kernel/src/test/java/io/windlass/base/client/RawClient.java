@@ -51,14 +51,13 @@ public final class RawClient implements AutoCloseable {
     }
 
     public RawClient post(String path, String body) throws IOException {
-        return send(
-                "POST "
-                        + path
-                        + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
-                        + "Content-Length: "
-                        + body.length()
-                        + "\r\n\r\n"
-                        + body);
+        return send("POST "
+                + path
+                + " HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\n"
+                + "Content-Length: "
+                + body.length()
+                + "\r\n\r\n"
+                + body);
     }
 
     public RawClient get(String path) throws IOException {

@@ -112,7 +112,9 @@ class RankTreeTest {
             Entry entry = model.get(place);
             assertEquals(place, tree.place(entry.score(), entry.member()));
             assertEquals(entry.member(), tree.memberAt(place));
-            long above = model.stream().filter(other -> other.score() > entry.score()).count();
+            long above = model.stream()
+                    .filter(other -> other.score() > entry.score())
+                    .count();
             assertEquals(above, tree.above(entry.score()));
             int level = place;
             while (level > 0 && entry.isLevel(model.get(level - 1))) {

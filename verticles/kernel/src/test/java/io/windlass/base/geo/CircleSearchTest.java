@@ -73,8 +73,7 @@ class CircleSearchTest {
     @Seeds(20)
     void aRectangleHasThePointsBetweenItsEdges(long seed) {
         Random random = new Random(seed);
-        Coordinates city =
-                seed % 2 == 0 ? Places.anywhere(random) : Coordinates.ofDegrees(-17, 180);
+        Coordinates city = seed % 2 == 0 ? Places.anywhere(random) : Coordinates.ofDegrees(-17, 180);
         double spread = Math.pow(10, 2 + random.nextInt(6));
         IntStream.range(0, POINTS).forEach(one -> put(one, Places.near(city, spread, random)));
         for (int i = 0; i < 10; i++) {
@@ -82,18 +81,18 @@ class CircleSearchTest {
             Coordinates other = points[random.nextInt(POINTS)];
             Coordinates low = one.latitudeUnits() < other.latitudeUnits() ? one : other;
             Coordinates high = low.equals(one) ? other : one;
-            List<Integer> expected =
-                    IntStream.range(0, POINTS)
-                            .filter(member -> isBetween(low, points[member], high))
-                            .boxed()
-                            .toList();
+            List<Integer> expected = IntStream.range(0, POINTS)
+                    .filter(member -> isBetween(low, points[member], high))
+                    .boxed()
+                    .toList();
             Rectangle bounds = Rectangle.of(low, high);
             for (PointIndex index : indexes) {
                 Circle globe = Circle.globe(bounds.middle());
                 CircleSearch search = new CircleSearch(index, globe, bounds, new Some(1));
                 assertEquals(expected.size(), search.count());
                 List<Found> found = search.nearest(Start.NEAREST, POINTS);
-                assertEquals(expected, found.stream().map(Found::member).sorted().toList());
+                assertEquals(
+                        expected, found.stream().map(Found::member).sorted().toList());
             }
         }
     }
@@ -117,11 +116,10 @@ class CircleSearchTest {
             CircleSearch search = search(index, new Circle(PARIS, 4_000), 1);
             int count = search.count();
             assertTrue(search.tested() < count, () -> search.tested() + " of " + count);
-            int whole =
-                    search.visits().stream()
-                            .filter(visit -> !visit.isRead())
-                            .mapToInt(Visit::points)
-                            .sum();
+            int whole = search.visits().stream()
+                    .filter(visit -> !visit.isRead())
+                    .mapToInt(Visit::points)
+                    .sum();
             assertTrue(whole > 0 && whole < count, () -> whole + " of " + count);
         }
     }
@@ -154,14 +152,9 @@ class CircleSearchTest {
 
     private void compare(Coordinates city, double spread, Random random) {
         for (int i = 0; i < SEARCHES; i++) {
-            Coordinates centre =
-                    random.nextInt(5) == 0
-                            ? Places.anywhere(random)
-                            : Places.near(city, spread, random);
+            Coordinates centre = random.nextInt(5) == 0 ? Places.anywhere(random) : Places.near(city, spread, random);
             Circle circle =
-                    random.nextInt(5) == 0
-                            ? Circle.globe(centre)
-                            : new Circle(centre, random.nextDouble(spread));
+                    random.nextInt(5) == 0 ? Circle.globe(centre) : new Circle(centre, random.nextDouble(spread));
             int each = 1 + 2 * random.nextInt(2);
             List<Integer> expected = expected(circle, each);
             for (PointIndex index : indexes) {
@@ -182,9 +175,8 @@ class CircleSearchTest {
         }
         return found.stream()
                 .filter(one -> one.haversine() <= limit)
-                .sorted(
-                        Comparator.comparingDouble(Found::haversine)
-                                .thenComparing(Found::member, Comparator.reverseOrder()))
+                .sorted(Comparator.comparingDouble(Found::haversine)
+                        .thenComparing(Found::member, Comparator.reverseOrder()))
                 .map(Found::member)
                 .toList();
     }

@@ -30,10 +30,9 @@ class CoordinatesTest {
         Random random = new Random(seed);
         for (int i = 0; i < 1_000; i++) {
             Coordinates one = Places.anywhere(random);
-            Coordinates other =
-                    random.nextBoolean()
-                            ? Places.anywhere(random)
-                            : Places.near(one, Math.pow(10, random.nextInt(7)), random);
+            Coordinates other = random.nextBoolean()
+                    ? Places.anywhere(random)
+                    : Places.near(one, Math.pow(10, random.nextInt(7)), random);
             assertEquals(textbook(one, other), one.metresTo(other), ROUNDING_METRES);
         }
     }
@@ -48,10 +47,7 @@ class CoordinatesTest {
 
     @Test
     void allLongitudesMeetAtThePoles() {
-        assertEquals(
-                0,
-                Coordinates.ofDegrees(90, 10).metresTo(Coordinates.ofDegrees(90, -100)),
-                ROUNDING_METRES);
+        assertEquals(0, Coordinates.ofDegrees(90, 10).metresTo(Coordinates.ofDegrees(90, -100)), ROUNDING_METRES);
         assertEquals(
                 Math.PI * Sphere.RADIUS_METRES,
                 Coordinates.ofDegrees(90, 0).metresTo(Coordinates.ofDegrees(-90, 0)),
@@ -86,8 +82,7 @@ class CoordinatesTest {
         double otherLatitude = Math.toRadians(other.latitude());
         double height = Math.sin((otherLatitude - latitude) / 2);
         double aside = Math.sin(Math.toRadians(other.longitude() - one.longitude()) / 2);
-        double haversine =
-                height * height + Math.cos(latitude) * Math.cos(otherLatitude) * aside * aside;
+        double haversine = height * height + Math.cos(latitude) * Math.cos(otherLatitude) * aside * aside;
         return 2 * Sphere.RADIUS_METRES * Math.asin(Math.sqrt(Math.min(1, haversine)));
     }
 }

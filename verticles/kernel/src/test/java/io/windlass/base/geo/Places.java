@@ -25,7 +25,6 @@ final class Places {
         double latitude = place.latitude() + random.nextDouble(-degrees, degrees);
         double narrower = Math.max(1e-3, Math.cos(Math.toRadians(place.latitude())));
         double longitude = place.longitude() + random.nextDouble(-degrees, degrees) / narrower;
-        return Coordinates.ofDegrees(
-                Math.max(-90, Math.min(90, latitude)), Math.IEEEremainder(longitude, 360));
+        return Coordinates.ofDegrees(Math.max(-90, Math.min(90, latitude)), Math.IEEEremainder(longitude, 360));
     }
 }

@@ -13,9 +13,7 @@ final class DecimalsTest {
     @ValueSource(longs = {0, 1, -1, 9, 10, 99, -100, 101, Long.MAX_VALUE, Long.MIN_VALUE})
     void everyScaleReadsLikeTheDecimalNumber(long units) {
         for (int scale = 0; scale <= 9; scale++) {
-            assertEquals(
-                    BigDecimal.valueOf(units, scale).toPlainString(),
-                    Decimals.format(units, scale));
+            assertEquals(BigDecimal.valueOf(units, scale).toPlainString(), Decimals.format(units, scale));
         }
     }
 

@@ -62,14 +62,13 @@ class ArchiveTest {
     @Tag("slow")
     @Test
     void rowsAreFoundWhateverTheirHashesAre() throws IOException {
-        List<LongUnaryOperator> hashings =
-                List.of(
-                        number -> 7,
-                        number -> -1,
-                        number -> number % 3,
-                        number -> -number,
-                        number -> number << 44,
-                        number -> Hashes.mix(number / 700));
+        List<LongUnaryOperator> hashings = List.of(
+                number -> 7,
+                number -> -1,
+                number -> number % 3,
+                number -> -number,
+                number -> number << 44,
+                number -> Hashes.mix(number / 700));
         for (LongUnaryOperator hashing : hashings) {
             Archive tricked = new Archive(new SimulatedDisk(() -> 0), DIRECTORY, () -> 1L << 40);
             seal(tricked, SampleRows.of(1, 1_700, hashing));
@@ -86,10 +85,9 @@ class ArchiveTest {
             seal(archive, SampleRows.of(1 + file * 200L, 200));
         }
         Archive restarted = new Archive(disk, DIRECTORY, () -> 1L << 40);
-        List<SealedFileInfo> named =
-                IntStream.range(0, 50)
-                        .mapToObj(file -> SampleRows.of(1 + file * 200L, 200).holding())
-                        .toList();
+        List<SealedFileInfo> named = IntStream.range(0, 50)
+                .mapToObj(file -> SampleRows.of(1 + file * 200L, 200).holding())
+                .toList();
         restarted.open(named);
         restarted.keepOnly(named);
         assertEquals(50, disk.list(DIRECTORY + "/archive").size());
@@ -113,8 +111,7 @@ class ArchiveTest {
         for (long offset = 0; offset < holding.bytes(); offset++) {
             disk.flip(path, offset, 1 << offset % 8);
             long block = offset / Block.BYTES * Block.BYTES;
-            DamagedArchiveException damaged =
-                    assertThrows(DamagedArchiveException.class, () -> verify(disk, holding));
+            DamagedArchiveException damaged = assertThrows(DamagedArchiveException.class, () -> verify(disk, holding));
             assertTrue(damaged.getMessage().endsWith("in file " + path + " at offset " + block));
             disk.repair(path);
         }
@@ -133,8 +130,7 @@ class ArchiveTest {
                 assertFound(archive, number, Hashes::mix);
                 found++;
             } catch (DamagedArchiveException damaged) {
-                assertTrue(
-                        damaged.getMessage().endsWith("in file " + path + " at offset " + offset));
+                assertTrue(damaged.getMessage().endsWith("in file " + path + " at offset " + offset));
             }
         }
         assertEquals(600 - Block.rows(3), found);
@@ -151,10 +147,7 @@ class ArchiveTest {
             other.create(path, length).write(0, ByteBuffer.wrap(whole, 0, length));
             assertThrows(DamagedArchiveException.class, () -> verify(other, rows.holding()));
             assertThrows(
-                    Exception.class,
-                    () ->
-                            new Archive(other, DIRECTORY, () -> 1L << 40)
-                                    .open(List.of(rows.holding())));
+                    Exception.class, () -> new Archive(other, DIRECTORY, () -> 1L << 40).open(List.of(rows.holding())));
         }
     }
 
@@ -210,13 +203,11 @@ class ArchiveTest {
         return writer.filters();
     }
 
-    private static Optional<long[]> find(Archive in, long number, LongUnaryOperator hashing)
-            throws IOException {
+    private static Optional<long[]> find(Archive in, long number, LongUnaryOperator hashing) throws IOException {
         return in.find(SampleRows.TABLE, hashing.applyAsLong(number), -1, SampleRows.key(number));
     }
 
-    private static void assertFound(Archive in, long number, LongUnaryOperator hashing)
-            throws IOException {
+    private static void assertFound(Archive in, long number, LongUnaryOperator hashing) throws IOException {
         long[] row = find(in, number, hashing).orElseThrow();
         assertArrayEquals(new long[] {number, ~number, SampleRows.value(number)}, row);
     }

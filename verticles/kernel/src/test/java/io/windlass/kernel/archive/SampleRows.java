@@ -12,8 +12,7 @@ import java.util.function.LongUnaryOperator;
  * @param hashing maps a key's first word to its hash
  * @param timing maps that word to the time that its id carries
  */
-record SampleRows(long first, int count, LongUnaryOperator hashing, LongUnaryOperator timing)
-        implements RowsToSeal {
+record SampleRows(long first, int count, LongUnaryOperator hashing, LongUnaryOperator timing) implements RowsToSeal {
     static final String TABLE = "samples";
     private static final Shape SHAPE = new Shape(TABLE, 2, 3);
 

@@ -25,8 +25,7 @@ class SealedFormatTest {
     /** The last one carries the time of a wrong clock. */
     @Test
     void oneWithIdsThatCarryTheirTimeDoesAsWell() throws IOException {
-        SampleRows rows =
-                SampleRows.timed(17, 9, id -> 1_750_000_000_000L + (id == 25 ? id << 32 : id));
+        SampleRows rows = SampleRows.timed(17, 9, id -> 1_750_000_000_000L + (id == 25 ? id << 32 : id));
         assertLooksLike("sealed-timed.hex", rows);
     }
 

@@ -26,18 +26,17 @@ class TimedIdsTest {
 
     @Test
     void anIdIsFoundWhateverTimeItCarries() throws IOException {
-        List<LongUnaryOperator> clocks =
-                List.of(
-                        number -> NOW + number,
-                        number -> NOW + number + Hashes.mix(number) % 5_000,
-                        number -> number % 10 == 0 ? NOW - YEAR + number : NOW + number,
-                        number -> number % 10 == 0 ? NOW + YEAR + number : NOW + number,
-                        number -> number % 2 == 0 ? Hashes.mix(-number) >>> 16 : NOW + number,
-                        number -> number % 7 == 0 ? 0 : NOW - number,
-                        number -> number < FILES / 2 * ROWS ? NOW + number : NOW - number * YEAR,
-                        number -> NOW,
-                        number -> 0,
-                        number -> Hashes.mix(-number) >>> 16);
+        List<LongUnaryOperator> clocks = List.of(
+                number -> NOW + number,
+                number -> NOW + number + Hashes.mix(number) % 5_000,
+                number -> number % 10 == 0 ? NOW - YEAR + number : NOW + number,
+                number -> number % 10 == 0 ? NOW + YEAR + number : NOW + number,
+                number -> number % 2 == 0 ? Hashes.mix(-number) >>> 16 : NOW + number,
+                number -> number % 7 == 0 ? 0 : NOW - number,
+                number -> number < FILES / 2 * ROWS ? NOW + number : NOW - number * YEAR,
+                number -> NOW,
+                number -> 0,
+                number -> Hashes.mix(-number) >>> 16);
         for (LongUnaryOperator clock : clocks) {
             SimulatedDisk own = new SimulatedDisk(() -> 0);
             Archive archive = filled(own, clock);
@@ -68,7 +67,8 @@ class TimedIdsTest {
             most = Math.max(most, archive.filters(SampleRows.TABLE).memoryBytes());
         }
         assertTrue(most < FILTER_BYTES * 3, "bytes of filters in memory: " + most);
-        assertTrue(disk.paths().stream().filter(path -> path.endsWith(".filter")).count() > 20);
+        assertTrue(
+                disk.paths().stream().filter(path -> path.endsWith(".filter")).count() > 20);
         int asked = archive.filters(SampleRows.TABLE).size();
         assertTrue(asked <= 8, "filters that are asked for each id: " + asked);
         assertAllFound(archive, clock);
@@ -95,8 +95,7 @@ class TimedIdsTest {
                 .toList();
     }
 
-    private static void assertAllFound(Archive archive, LongUnaryOperator clock)
-            throws IOException {
+    private static void assertAllFound(Archive archive, LongUnaryOperator clock) throws IOException {
         Filters filters = archive.filters(SampleRows.TABLE);
         for (long number = 1; number <= FILES * ROWS; number++) {
             long hash = Hashes.mix(number);
@@ -107,9 +106,8 @@ class TimedIdsTest {
             }
             assertTrue(isKnown, "id " + number);
             if (number % 7 == 0) {
-                long[] row =
-                        archive.find(SampleRows.TABLE, hash, time, SampleRows.key(number))
-                                .orElseThrow();
+                long[] row = archive.find(SampleRows.TABLE, hash, time, SampleRows.key(number))
+                        .orElseThrow();
                 assertEquals(SampleRows.value(number), row[2]);
             }
         }

@@ -51,13 +51,8 @@ public final class Mail {
     public static <S> List<Command<S>> taken(Feature<S> sender, S committed, Feature<?> receiver) {
         return committed instanceof ChannelState state
                 ? waiting(state.channels(), ChannelAddress.system(receiver)).stream()
-                        .map(
-                                peer ->
-                                        (Command<S>)
-                                                new Confirm<>(
-                                                        ChannelAddress.system(sender),
-                                                        peer.address(),
-                                                        peer.sent()))
+                        .map(peer ->
+                                (Command<S>) new Confirm<>(ChannelAddress.system(sender), peer.address(), peer.sent()))
                         .toList()
                 : List.of();
     }
@@ -89,12 +84,12 @@ public final class Mail {
 
     /** The committed steps that the partition {@code to} has not taken, each as a command. */
     @SuppressWarnings("unchecked")
-    public static <S> List<Command<S>> steps(
-            Feature<S> feature, S committed, LoggedEvents<S> log, S receiver, int to) {
+    public static <S> List<Command<S>> steps(Feature<S> feature, S committed, LoggedEvents<S> log, S receiver, int to) {
         List<Command<S>> steps = new ArrayList<>();
         if (feature instanceof RunFeature<?> any) {
             RunFeature<ChannelState> runs = (RunFeature<ChannelState>) any;
-            long taken = runs.runPeers((ChannelState) receiver).received(log.newest().partition());
+            long taken =
+                    runs.runPeers((ChannelState) receiver).received(log.newest().partition());
             for (long last = runs.runPeers((ChannelState) committed).sent(to); last > taken; ) {
                 Run run = new StepsInLog<S>(last, taken, read -> {}).read(log);
                 for (int step = run.count() - 1; step >= 0; step--) {

@@ -46,9 +46,7 @@ class RunQueueProperties {
             turn(true);
         }
         assertEquals(sent, received);
-        assertTrue(
-                reads <= 2 * backlog + READ_STEPS,
-                () -> reads + " reads for " + backlog + " steps");
+        assertTrue(reads <= 2 * backlog + READ_STEPS, () -> reads + " reads for " + backlog + " steps");
     }
 
     private void turn(boolean isAnswered) {

@@ -14,15 +14,13 @@ class JsonTextTest {
 
     @Test
     void documentsAndListsAreNested() {
-        String text =
-                JsonText.of(
-                        out -> {
-                            out.object("one", in -> in.number("n", 7));
-                            out.list("many", List.of(in -> in.flag("f", true), in -> {}));
-                            out.texts("words", List.of("a", "b"));
-                            out.absent("none");
-                            out.decimal("price", 1250, 2);
-                        });
+        String text = JsonText.of(out -> {
+            out.object("one", in -> in.number("n", 7));
+            out.list("many", List.of(in -> in.flag("f", true), in -> {}));
+            out.texts("words", List.of("a", "b"));
+            out.absent("none");
+            out.decimal("price", 1250, 2);
+        });
         assertEquals(
                 "{\"one\":{\"n\":7},\"many\":[{\"f\":true},{}],\"words\":[\"a\",\"b\"],"
                         + "\"none\":null,\"price\":12.5}",

@@ -12,8 +12,7 @@ class NameTest {
     private final FieldType<String> type = FieldTypes.name("invalid-id");
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"Ann Lee", "Zo\u00eb", "ann@example.org", "auth0|5f", "lb:{eu}", "game/1"})
+    @ValueSource(strings = {"Ann Lee", "Zo\u00eb", "ann@example.org", "auth0|5f", "lb:{eu}", "game/1"})
     void namesAreKeptExactly(String name) {
         assertEquals(Read.good(name), type.read("user", name));
     }

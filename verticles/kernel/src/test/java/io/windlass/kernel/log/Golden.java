@@ -23,10 +23,9 @@ final class Golden {
             Files.writeString(Path.of("src/test/resources/io/windlass/kernel/log", name), text);
         }
         try (InputStream golden = Golden.class.getResourceAsStream(name)) {
-            String expected =
-                    golden == null
-                            ? "the golden file is missing"
-                            : new String(golden.readAllBytes(), StandardCharsets.US_ASCII);
+            String expected = golden == null
+                    ? "the golden file is missing"
+                    : new String(golden.readAllBytes(), StandardCharsets.US_ASCII);
             assertEquals(expected, text, name);
         }
     }

@@ -48,8 +48,7 @@ class LogCopyTest {
         for (int at = FIRST; at < FIRST + 3 * FRAME; at++) {
             SmallLog log = new SmallLog().append(1, 4, PAYLOAD);
             log.overwrite(1, at, (byte) (log.segment(1)[at] ^ 0x40));
-            DamagedLogException damage =
-                    assertThrows(DamagedLogException.class, () -> copy(log.disk, upTo(3)));
+            DamagedLogException damage = assertThrows(DamagedLogException.class, () -> copy(log.disk, upTo(3)));
             long offset = FIRST + (long) (at - FIRST) / FRAME * FRAME;
             assertTrue(damage.getMessage().contains(SEGMENT), damage.getMessage());
             assertTrue(damage.getMessage().contains("at offset " + offset), damage.getMessage());
@@ -67,8 +66,7 @@ class LogCopyTest {
     void aSegmentOfAnUnknownFormatIsNamedSo() throws IOException {
         SmallLog log = new SmallLog().append(1, 4, PAYLOAD);
         log.overwrite(1, 8, (byte) 9);
-        DamagedLogException refused =
-                assertThrows(DamagedLogException.class, () -> copy(log.disk, upTo(4)));
+        DamagedLogException refused = assertThrows(DamagedLogException.class, () -> copy(log.disk, upTo(4)));
         assertTrue(refused.getMessage().contains("format, 9, is unknown"), refused.getMessage());
     }
 

@@ -13,8 +13,7 @@ class LogCorpusTest {
 
     @Test
     void everyKeptFrameIsReadOrThereIsNone() {
-        Corpus.of(LogFuzz.class, "aFrameIsReadOrThereIsNone")
-                .forEach(fuzz::aFrameIsReadOrThereIsNone);
+        Corpus.of(LogFuzz.class, "aFrameIsReadOrThereIsNone").forEach(fuzz::aFrameIsReadOrThereIsNone);
     }
 
     @Test

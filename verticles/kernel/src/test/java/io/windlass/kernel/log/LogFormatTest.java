@@ -13,17 +13,16 @@ import org.junit.jupiter.api.Test;
 
 /** Pins the log's bytes, which existing installations have on disk. */
 class LogFormatTest {
-    private static final LogFrameHeader HEADER =
-            new LogFrameHeader(
-                    LogFrameHeader.lengthFor(5),
-                    LogFrameHeader.Kind.EVENTS,
-                    3,
-                    4,
-                    2,
-                    0x1112131415161718L,
-                    0x2122232425262728L,
-                    0x3132333435363738L,
-                    0x4142434445464748L);
+    private static final LogFrameHeader HEADER = new LogFrameHeader(
+            LogFrameHeader.lengthFor(5),
+            LogFrameHeader.Kind.EVENTS,
+            3,
+            4,
+            2,
+            0x1112131415161718L,
+            0x2122232425262728L,
+            0x3132333435363738L,
+            0x4142434445464748L);
 
     @Test
     void theHeadOfAFrameIsWhatItAlwaysWas() throws IOException {

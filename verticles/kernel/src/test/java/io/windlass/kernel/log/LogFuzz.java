@@ -50,8 +50,7 @@ class LogFuzz {
         ByteBuffer source = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         for (int at = 0; at < Math.min(bytes.length, LogFrameHeader.BYTES); at++) {
             int room = bytes.length - at;
-            LogFrameHeader.read(source, at)
-                    .ifPresent(header -> assertTrue(header.length() <= room, header.toString()));
+            LogFrameHeader.read(source, at).ifPresent(header -> assertTrue(header.length() <= room, header.toString()));
         }
     }
 

@@ -55,8 +55,7 @@ class LogRecoveryTest {
                 continue;
             }
             long offset = at < FIRST ? 0 : FIRST + (long) (at - FIRST) / FRAME * FRAME;
-            DamagedLogException damage =
-                    assertThrows(DamagedLogException.class, () -> log.recover(0), "at " + at);
+            DamagedLogException damage = assertThrows(DamagedLogException.class, () -> log.recover(0), "at " + at);
             assertTrue(damage.getMessage().contains(SmallLog.SETTINGS.path(1)));
             assertTrue(damage.getMessage().contains("at offset " + offset), damage.getMessage());
             assertTrue(damage.getMessage().contains("Restore this file from a backup"));
@@ -117,8 +116,7 @@ class LogRecoveryTest {
                 }
             }
             DamagedLogException damage =
-                    assertThrows(
-                            DamagedLogException.class, () -> log.recover(0), "without " + missing);
+                    assertThrows(DamagedLogException.class, () -> log.recover(0), "without " + missing);
             String path = "log/" + names.get(missing);
             assertTrue(damage.getMessage().contains(path), damage.getMessage());
         }
@@ -187,8 +185,7 @@ class LogRecoveryTest {
         }
     }
 
-    private static void assertAreFound(LogReader reader, History history, List<Long> sequences)
-            throws IOException {
+    private static void assertAreFound(LogReader reader, History history, List<Long> sequences) throws IOException {
         for (long sequence : sequences) {
             LogReader.Frame frame = reader.read(history, history.before(sequence), sequence);
             assertEquals((sequence + 1) / 2, frame.header().index());
@@ -204,16 +201,13 @@ class LogRecoveryTest {
         history.restore(List.of(new History.Begin(1, 1)));
         try (LogReader reader = new LogReader(log.disk, SmallLog.SETTINGS)) {
             DamagedLogException damage =
-                    assertThrows(
-                            DamagedLogException.class,
-                            () -> reader.read(history, history.before(3), 3));
+                    assertThrows(DamagedLogException.class, () -> reader.read(history, history.before(3), 3));
             assertTrue(damage.getMessage().contains("at offset " + FIRST), damage.getMessage());
         }
     }
 
     private static void copy(SmallLog from, SmallLog to, long segment) throws IOException {
-        try (DiskFile file =
-                to.disk.create(SmallLog.SETTINGS.path(segment), SmallLog.SEGMENT_BYTES)) {
+        try (DiskFile file = to.disk.create(SmallLog.SETTINGS.path(segment), SmallLog.SEGMENT_BYTES)) {
             file.write(0, ByteBuffer.wrap(from.segment(segment)));
         }
     }

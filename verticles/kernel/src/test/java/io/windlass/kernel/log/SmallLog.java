@@ -16,8 +16,7 @@ final class SmallLog {
     static final int SEGMENT_BYTES = 4_096;
     static final int FRAME_BYTES_MAX = 1_024;
     static final int UNSYNCED_BYTES_MAX = 2_048;
-    static final LogSettings SETTINGS =
-            new LogSettings("log", 7, SEGMENT_BYTES, FRAME_BYTES_MAX, UNSYNCED_BYTES_MAX);
+    static final LogSettings SETTINGS = new LogSettings("log", 7, SEGMENT_BYTES, FRAME_BYTES_MAX, UNSYNCED_BYTES_MAX);
     private static final long FIRST_NANOS = 1_900_000_000_000_000_000L;
 
     final SimulatedDisk disk;
@@ -63,7 +62,8 @@ final class SmallLog {
 
     /** Appends frames and makes each durable. */
     SmallLog append(long from, long to, int payloadBytes) throws IOException {
-        LogEnd end = disk.list("log").isEmpty() ? new LogEnd(0, 0, 0, 0) : recover(0).end();
+        LogEnd end =
+                disk.list("log").isEmpty() ? new LogEnd(0, 0, 0, 0) : recover(0).end();
         try (SegmentedLog log = new SegmentedLog(disk, SETTINGS, end)) {
             for (long index = from; index <= to; index++) {
                 log.append(frame(index, payloadBytes), payload(index, payloadBytes));
@@ -85,16 +85,13 @@ final class SmallLog {
     Found recover(long commitHint) throws IOException {
         List<LogFrameHeader> frames = new ArrayList<>();
         List<FrameLocation> places = new ArrayList<>();
-        try (LogRecovery recovery =
-                new LogRecovery(disk, SETTINGS, commitHint, LogStart.BEGINNING)) {
+        try (LogRecovery recovery = new LogRecovery(disk, SETTINGS, commitHint, LogStart.BEGINNING)) {
             boolean more = true;
             while (more) {
-                more =
-                        recovery.step(
-                                (header, payload, place) -> {
-                                    frames.add(header);
-                                    places.add(place);
-                                });
+                more = recovery.step((header, payload, place) -> {
+                    frames.add(header);
+                    places.add(place);
+                });
             }
             return new Found(frames, places, recovery.end());
         }

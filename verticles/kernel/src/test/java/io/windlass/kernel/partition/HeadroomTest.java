@@ -19,12 +19,7 @@ class HeadroomTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "65, '', ''",
-        "67, HIGH, ''",
-        "76, NORMAL HIGH LEDGER, ''",
-        "88, NORMAL HIGH LEDGER, HIGH"
-    })
+    @CsvSource({"65, '', ''", "67, HIGH, ''", "76, NORMAL HIGH LEDGER, ''", "88, NORMAL HIGH LEDGER, HIGH"})
     void systemsBesideTheWalletLeaveItMemory(long percent, String opening, String others) {
         Headroom.Fill fill = Headroom.Fill.of(percent * 1_000, new Limits.State(1, 1, 100_000));
         Headroom room = new Headroom("money", true, DiskPressure.NONE, fill);
@@ -35,12 +30,10 @@ class HeadroomTest {
 
     private static String refused(Headroom room, boolean isOpening, String resource) {
         return Stream.of(Priority.values())
-                .filter(
-                        priority ->
-                                room.shortage(priority, isOpening)
-                                        .filter(why -> why.resource().equals(resource))
-                                        .filter(why -> why.detail().contains("the " + resource))
-                                        .isPresent())
+                .filter(priority -> room.shortage(priority, isOpening)
+                        .filter(why -> why.resource().equals(resource))
+                        .filter(why -> why.detail().contains("the " + resource))
+                        .isPresent())
                 .map(Priority::name)
                 .collect(Collectors.joining(" "));
     }

@@ -53,9 +53,7 @@ class PlannerTest {
         }
         assertEquals(fewest, moves(after));
         List<Integer> leaders = counts(after, 1);
-        assertTrue(
-                leaders.get(nodes - 1) <= Math.ceil((double) partitions / nodes) + 1,
-                leaders::toString);
+        assertTrue(leaders.get(nodes - 1) <= Math.ceil((double) partitions / nodes) + 1, leaders::toString);
         assertEquals(after, Planner.rebalance(after, REPLICAS));
         assertEquals(after, Placement.decode(new Source(after.encode())));
     }
@@ -70,7 +68,9 @@ class PlannerTest {
         String leaving = "n" + (10 + random.nextInt(nodes));
         Placement after = Planner.remove(before, leaving, node -> true);
         assertEquals(
-                before.partitions().values().stream().filter(place -> place.names(leaving)).count(),
+                before.partitions().values().stream()
+                        .filter(place -> place.names(leaving))
+                        .count(),
                 moves(after));
         for (Assignment place : after.partitions().values()) {
             assertEquals(
@@ -89,17 +89,13 @@ class PlannerTest {
 
     private static Placement created(int nodes, int zones, List<Integer> partitions) {
         return Planner.complete(
-                withNodes(Placement.NONE.withReplicas(REPLICAS), nodes, zones),
-                partitions,
-                node -> true);
+                withNodes(Placement.NONE.withReplicas(REPLICAS), nodes, zones), partitions, node -> true);
     }
 
     private static Placement withNodes(Placement placement, int count, int zones) {
         SortedMap<String, PlacedNode> nodes = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            nodes.put(
-                    "n" + (10 + i),
-                    new PlacedNode(zones == 0 ? "" : "z" + i % zones, "", i + 1, State.ACTIVE));
+            nodes.put("n" + (10 + i), new PlacedNode(zones == 0 ? "" : "z" + i % zones, "", i + 1, State.ACTIVE));
         }
         return placement.with(nodes, placement.partitions());
     }
@@ -112,10 +108,9 @@ class PlannerTest {
 
     /** Counts by node among the {@code first} nodes of each target, the lowest count first. */
     private static List<Integer> counts(Placement placement, int first) {
-        List<String> all =
-                placement.partitions().values().stream()
-                        .flatMap(place -> place.target().stream().limit(first))
-                        .toList();
+        List<String> all = placement.partitions().values().stream()
+                .flatMap(place -> place.target().stream().limit(first))
+                .toList();
         return placement.nodes().keySet().stream()
                 .map(node -> Collections.frequency(all, node))
                 .sorted()
@@ -124,10 +119,8 @@ class PlannerTest {
 
     private static long moves(Placement placement) {
         return placement.partitions().values().stream()
-                .flatMap(
-                        place ->
-                                place.target().stream()
-                                        .filter(node -> !place.nodes().contains(node)))
+                .flatMap(place ->
+                        place.target().stream().filter(node -> !place.nodes().contains(node)))
                 .count();
     }
 }

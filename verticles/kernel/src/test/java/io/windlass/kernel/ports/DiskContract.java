@@ -92,7 +92,8 @@ public abstract class DiskContract {
 
     @Test
     void aWriteTakesWhatRemainsOfADirectBuffer() throws IOException {
-        ByteBuffer source = ByteBuffer.allocateDirect(16).put(bytes("0123456789")).flip();
+        ByteBuffer source =
+                ByteBuffer.allocateDirect(16).put(bytes("0123456789")).flip();
         source.position(3).limit(7);
         try (DiskFile file = disk().create("log/1", SIZE)) {
             file.write(0, source);
@@ -131,8 +132,7 @@ public abstract class DiskContract {
     void aReadFillsOnlyWhatRemainsOfItsTarget() throws IOException {
         try (DiskFile file = disk().create("log/1", SIZE)) {
             file.write(0, ByteBuffer.wrap(bytes("abcdef")));
-            for (ByteBuffer target :
-                    List.of(ByteBuffer.allocate(8), ByteBuffer.allocateDirect(8))) {
+            for (ByteBuffer target : List.of(ByteBuffer.allocate(8), ByteBuffer.allocateDirect(8))) {
                 target.put(bytes("--------")).position(2).limit(4);
                 assertEquals(2, file.read(1, target));
                 target.limit(6);
@@ -152,7 +152,8 @@ public abstract class DiskContract {
             assertArrayEquals(new byte[3], readMapped(file, 9, 3));
             file.write(9, ByteBuffer.wrap(bytes("abc")));
             for (int thread = 0; thread < 3; thread++) {
-                byte[] seen = CompletableFuture.supplyAsync(() -> readMapped(file, 9, 3)).join();
+                byte[] seen = CompletableFuture.supplyAsync(() -> readMapped(file, 9, 3))
+                        .join();
                 assertArrayEquals(bytes("abc"), seen);
             }
         }
@@ -292,8 +293,7 @@ public abstract class DiskContract {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "/a", "a/", "a//b", "..", "a/../b", ".hidden", "a~b", "a b", "a\\b"})
+    @ValueSource(strings = {"", "/a", "a/", "a//b", "..", "a/../b", ".hidden", "a~b", "a b", "a\\b"})
     void aNameOutsideTheRuleIsABug(String path) {
         assertThrows(Invariant.class, () -> disk().open(path));
         assertThrows(Invariant.class, () -> disk().read(path));

@@ -32,6 +32,8 @@ class ClockOffsetsTest {
     private static String wrong(ClockOffsets offsets, String... nodes) {
         return String.join(
                 " ",
-                Arrays.stream(nodes).map(node -> Boolean.toString(offsets.isWrong(node))).toList());
+                Arrays.stream(nodes)
+                        .map(node -> Boolean.toString(offsets.isWrong(node)))
+                        .toList());
     }
 }

@@ -51,8 +51,7 @@ final class GroupRun {
     MemberRun start(String name) {
         disks.get(name).restart();
         RaftSettings settings = new RaftSettings(name, names, log(), snapshotInterval);
-        MemberRun run =
-                new MemberRun(time, disks.get(name), random::nextLong, new Wire(name), settings);
+        MemberRun run = new MemberRun(time, disks.get(name), random::nextLong, new Wire(name), settings);
         members.put(name, run);
         run.start();
         return run;
@@ -122,17 +121,19 @@ final class GroupRun {
 
     /** The nodes whose members have stopped for good. */
     List<String> failed() {
-        return members.values().stream().filter(MemberRun::hasFailed).map(MemberRun::name).toList();
+        return members.values().stream()
+                .filter(MemberRun::hasFailed)
+                .map(MemberRun::name)
+                .toList();
     }
 
     private Optional<MemberRun> deciding() {
         List<MemberRun> leaders = new ArrayList<>();
-        members.forEach(
-                (name, member) -> {
-                    if (member.decides() && !cut.contains(name)) {
-                        leaders.add(member);
-                    }
-                });
+        members.forEach((name, member) -> {
+            if (member.decides() && !cut.contains(name)) {
+                leaders.add(member);
+            }
+        });
         return leaders.stream().max((a, b) -> Integer.compare(a.term(), b.term()));
     }
 
@@ -149,11 +150,9 @@ final class GroupRun {
         if (!failed().isEmpty()) {
             throw new AssertionError("some have failed: " + members);
         }
-        long most = members.values().stream().mapToLong(MemberRun::committed).max().orElseThrow();
-        boolean alike =
-                time.until(
-                        () -> members.values().stream().allMatch(m -> m.committed() >= most),
-                        10_000);
+        long most =
+                members.values().stream().mapToLong(MemberRun::committed).max().orElseThrow();
+        boolean alike = time.until(() -> members.values().stream().allMatch(m -> m.committed() >= most), 10_000);
         if (!alike) {
             throw new AssertionError("they stay apart: " + members);
         }
@@ -176,13 +175,11 @@ final class GroupRun {
         public void send(String node, List<byte[]> message) {
             byte[] bytes = joined(message);
             MemberRun target = members.get(node);
-            time.after(
-                    (long) (latencyNanos * (1 - jitter * random.nextDouble())),
-                    () -> {
-                        if (isReachable(node) && members.get(node) == target) {
-                            target.received(from, bytes);
-                        }
-                    });
+            time.after((long) (latencyNanos * (1 - jitter * random.nextDouble())), () -> {
+                if (isReachable(node) && members.get(node) == target) {
+                    target.received(from, bytes);
+                }
+            });
         }
 
         @Override

@@ -40,14 +40,12 @@ final class MemberRun implements Consensus.Listener {
     private boolean full;
     private long partitionNanos = LOOP_NANOS;
 
-    MemberRun(
-            VirtualTime time, Disk disk, Entropy entropy, ReplicaLink link, RaftSettings settings) {
+    MemberRun(VirtualTime time, Disk disk, Entropy entropy, ReplicaLink link, RaftSettings settings) {
         this.time = time;
         this.name = settings.node();
         Loop loop = time.loop(() -> alive, () -> LOOP_NANOS);
         Loop partitionLoop = time.loop(() -> alive, () -> partitionNanos);
-        PartitionPorts world =
-                new PartitionPorts(disk, new NodeClock(), entropy, partitionLoop, loop, loop, link);
+        PartitionPorts world = new PartitionPorts(disk, new NodeClock(), entropy, partitionLoop, loop, loop, link);
         this.consensus = new RaftConsensus(world, settings);
     }
 

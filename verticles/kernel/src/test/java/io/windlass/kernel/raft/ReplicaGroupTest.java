@@ -136,8 +136,7 @@ class ReplicaGroupTest {
         for (int i = 0; i < 20; i++) {
             group.commit();
             long before = group.leader().committed();
-            follower.consensus()
-                    .confirm(done -> answers.add(done + " " + (follower.committed() >= before)));
+            follower.consensus().confirm(done -> answers.add(done + " " + (follower.committed() >= before)));
         }
         assertTrue(group.time().until(() -> answers.size() == 20, 1_000));
         assertEquals(20, answers.stream().filter("true true"::equals).count());

@@ -27,11 +27,8 @@ final class ReplicaRun implements Consensus.Listener {
 
     ReplicaRun(Disk disk, RaftSettings settings) {
         Loop loop = new Queue();
-        consensus =
-                new RaftConsensus(
-                        new PartitionPorts(
-                                disk, new Stopped(), () -> 42, loop, loop, loop, ReplicaLink.NONE),
-                        settings);
+        consensus = new RaftConsensus(
+                new PartitionPorts(disk, new Stopped(), () -> 42, loop, loop, loop, ReplicaLink.NONE), settings);
     }
 
     void start() {

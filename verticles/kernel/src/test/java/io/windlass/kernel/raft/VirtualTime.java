@@ -65,13 +65,11 @@ final class VirtualTime implements Clock {
 
             @Override
             public void schedule(Runnable task, long delayNanos) {
-                after(
-                        delayNanos,
-                        () -> {
-                            if (alive.getAsBoolean()) {
-                                task.run();
-                            }
-                        });
+                after(delayNanos, () -> {
+                    if (alive.getAsBoolean()) {
+                        task.run();
+                    }
+                });
             }
         };
     }

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordArchiveTest {
     private static final ArchiveTables ARCHIVE = new ArchiveTables("counts", 1);
-    private static final RecordTable<Integer, Count> ROWS =
-            RecordTable.of("counts", Integer.class, Count.class);
+    private static final RecordTable<Integer, Count> ROWS = RecordTable.of("counts", Integer.class, Count.class);
     private static final int KEPT = 100;
 
     private final Tables tables = tables();
@@ -67,8 +66,7 @@ class RecordArchiveTest {
     }
 
     /** Its decision reads nothing, so only the rehearsal finds the row that it changes. */
-    private record Add(int id, long more, boolean replaces)
-            implements Command<Counts>, Event<Counts> {
+    private record Add(int id, long more, boolean replaces) implements Command<Counts>, Event<Counts> {
         @Override
         public int type() {
             return 1;
@@ -108,9 +106,7 @@ class RecordArchiveTest {
     private void submit(Command<Counts> command) {
         Moment first = new Moment(1, sequence + 1, nowNanos);
         Outcome<Counts> outcome =
-                aged.read(
-                        tables.ageing().decided(),
-                        () -> decided.archive.decide(command, decided, first));
+                aged.read(tables.ageing().decided(), () -> decided.archive.decide(command, decided, first));
         for (Event<Counts> event : ((Outcome.Logged<Counts>) outcome).events()) {
             Moment moment = new Moment(1, ++sequence, nowNanos);
             event.evolve(decided, moment);
@@ -147,8 +143,7 @@ class RecordArchiveTest {
             assertEquals(KEPT, committed.rows.count());
             for (int i = 0; i < 10; i++) {
                 int id = random.nextInt(6_000);
-                assertEquals(
-                        Optional.ofNullable(model.get(id)), read(() -> committed.rows.find(id)));
+                assertEquals(Optional.ofNullable(model.get(id)), read(() -> committed.rows.find(id)));
                 checkRanges(random.nextInt(3), random.nextInt(600), 1 + random.nextInt(150));
             }
         }
@@ -156,11 +151,10 @@ class RecordArchiveTest {
     }
 
     private void checkRanges(long group, long bound, int limit) {
-        List<Count> all =
-                model.values().stream()
-                        .filter(one -> one.group() == group)
-                        .sorted(Comparator.comparingLong(Count::total))
-                        .toList();
+        List<Count> all = model.values().stream()
+                .filter(one -> one.group() == group)
+                .sorted(Comparator.comparingLong(Count::total))
+                .toList();
         assertEquals(
                 all.stream()
                         .map(Count::total)

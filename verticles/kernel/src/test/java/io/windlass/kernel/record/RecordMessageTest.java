@@ -20,18 +20,17 @@ import org.junit.jupiter.api.Test;
 
 /** The order and width of components is a disk format. */
 class RecordMessageTest {
-    private static final Everything FULL =
-            new Everything(
-                    true,
-                    -2,
-                    3,
-                    "\u00e9",
-                    Size.LARGE,
-                    LocalDate.EPOCH.plusDays(1),
-                    CommandId.of("x"),
-                    Optional.of(5),
-                    List.of(new Pair("a", 1), new Pair("", 2)),
-                    "new");
+    private static final Everything FULL = new Everything(
+            true,
+            -2,
+            3,
+            "\u00e9",
+            Size.LARGE,
+            LocalDate.EPOCH.plusDays(1),
+            CommandId.of("x"),
+            Optional.of(5),
+            List.of(new Pair("a", 1), new Pair("", 2)),
+            "new");
 
     enum Size implements StoredCode {
         SMALL(3),

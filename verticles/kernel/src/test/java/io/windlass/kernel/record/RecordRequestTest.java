@@ -24,16 +24,15 @@ import org.junit.jupiter.api.Test;
 
 class RecordRequestTest {
     private static final String PATH = "/v1/places/{place_id}/near";
-    private static final Search SEARCH =
-            new Search(
-                    7,
-                    "p-1",
-                    -1_225_000_000L,
-                    LocalDate.of(2027, 3, 1),
-                    1_785_585_600_000_000_005L,
-                    20,
-                    Optional.empty(),
-                    List.of());
+    private static final Search SEARCH = new Search(
+            7,
+            "p-1",
+            -1_225_000_000L,
+            LocalDate.of(2027, 3, 1),
+            1_785_585_600_000_000_005L,
+            20,
+            Optional.empty(),
+            List.of());
 
     /** An id that several records share. */
     @Property(value = "The place.", example = "p-1")
@@ -43,20 +42,24 @@ class RecordRequestTest {
     record Search(
             @Tenant int tenant,
             @PartitionKey @PlaceId String placeId,
-            @Property(
-                            value = "Degrees east.",
-                            example = "-122.5",
-                            places = 7,
-                            min = -180,
-                            max = 180,
-                            rounded = true)
-                    long longitude,
-            @Property(value = "The day.", example = "2027-03-01") LocalDate day,
-            @Property(value = "When it began.", example = "2026-08-01T12:00:00Z") long beganAtNanos,
-            @Property(value = "How many.", example = "5", max = 100, defaultValue = "20") int limit,
-            @Property(value = "Open ones only.", omitted = true) Optional<Boolean> open,
+
+            @Property(value = "Degrees east.", example = "-122.5", places = 7, min = -180, max = 180, rounded = true)
+            long longitude,
+
+            @Property(value = "The day.", example = "2027-03-01")
+            LocalDate day,
+
+            @Property(value = "When it began.", example = "2026-08-01T12:00:00Z")
+            long beganAtNanos,
+
+            @Property(value = "How many.", example = "5", max = 100, defaultValue = "20")
+            int limit,
+
+            @Property(value = "Open ones only.", omitted = true)
+            Optional<Boolean> open,
+
             @Property(value = "Words.", example = "bar", max = 2, defaultValue = "[]")
-                    List<String> tags)
+            List<String> tags)
             implements RecordDocument {}
 
     record Unasked(@PlaceId String placeId, long secret) {}
@@ -66,18 +69,14 @@ class RecordRequestTest {
         assertEquals(Read.good(SEARCH), read(Method.GET, usual("-122.5", Map.of())));
         assertEquals(
                 Read.good(Optional.of(true)),
-                read(Method.DELETE, usual("-122.5", Map.of("open", "true")))
-                        .then(search -> Read.good(search.open())));
+                read(Method.DELETE, usual("-122.5", Map.of("open", "true"))).then(search -> Read.good(search.open())));
     }
 
     @Test
     void aBodyHoldsThemAsJson() {
+        assertEquals(Read.good(SEARCH), read(Method.POST, usual(new BigDecimal("-122.50000004"), Map.of())));
         assertEquals(
-                Read.good(SEARCH),
-                read(Method.POST, usual(new BigDecimal("-122.50000004"), Map.of())));
-        assertEquals(
-                Read.good(SEARCH),
-                read(Method.POST, usual(new BigDecimal("-122.5"), Map.of("open", FieldType.NULL))));
+                Read.good(SEARCH), read(Method.POST, usual(new BigDecimal("-122.5"), Map.of("open", FieldType.NULL))));
         assertEquals(
                 Read.good(List.of("a", "b")),
                 read(Method.POST, usual(1L, Map.of("tags", List.of("a", "b"))))
@@ -116,17 +115,10 @@ class RecordRequestTest {
 
     @Test
     void aRequestThatCannotBeMadeFailsByName() {
-        Invariant hidden =
-                assertThrows(
-                        Invariant.class, () -> RecordRequest.of(Unasked.class, Method.GET, PATH));
-        Invariant path =
-                assertThrows(
-                        Invariant.class,
-                        () -> RecordRequest.of(Search.class, Method.GET, "/v1/{place}"));
+        Invariant hidden = assertThrows(Invariant.class, () -> RecordRequest.of(Unasked.class, Method.GET, PATH));
+        Invariant path = assertThrows(Invariant.class, () -> RecordRequest.of(Search.class, Method.GET, "/v1/{place}"));
 
-        assertEquals(
-                "Unasked.secret has neither @Property nor @Tenant, so no request has it",
-                hidden.getMessage());
+        assertEquals("Unasked.secret has neither @Property nor @Tenant, so no request has it", hidden.getMessage());
         assertEquals("the path /v1/{place} names more than Search has", path.getMessage());
     }
 

@@ -11,10 +11,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RecordTableTest {
-    private static final RecordTable<Long, Place> PLACES =
-            RecordTable.of("places", Long.class, Place.class);
-    private static final RecordTable<Name, Named> NAMES =
-            RecordTable.of("names", Name.class, Named.class);
+    private static final RecordTable<Long, Place> PLACES = RecordTable.of("places", Long.class, Place.class);
+    private static final RecordTable<Name, Named> NAMES = RecordTable.of("names", Name.class, Named.class);
 
     private final Tables tables = new Tables(List.of(PLACES, NAMES));
     private final Records<Long, Place> decided = PLACES.in(tables.decided());
@@ -23,7 +21,10 @@ class RecordTableTest {
     record Place(long number, int left, int right, Optional<String> name, List<String> tags) {}
 
     record Long300(
-            long number, @Property(value = "Words.", example = "a", max = 300) List<String> tags) {}
+            long number,
+
+            @Property(value = "Words.", example = "a", max = 300)
+            List<String> tags) {}
 
     record Name(int tenant, String text) {}
 
@@ -83,9 +84,7 @@ class RecordTableTest {
 
     @Test
     void aListThatMayOutgrowARowIsRefusedByName() {
-        Invariant tooLong =
-                assertThrows(
-                        Invariant.class, () -> RecordTable.of("longs", Long.class, Long300.class));
+        Invariant tooLong = assertThrows(Invariant.class, () -> RecordTable.of("longs", Long.class, Long300.class));
 
         assertEquals("Long300.tags may have 76800 bytes, a row takes 65535", tooLong.getMessage());
     }

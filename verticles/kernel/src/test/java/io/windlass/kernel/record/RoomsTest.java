@@ -15,19 +15,17 @@ class RoomsTest {
     private static final String ROOM = "/v1/hotels/{hotel_id}/rooms/{room_type}";
     private static final String RESERVATIONS = "/v1/hotels/{hotel_id}/reservations";
     private static final String RESERVATION = RESERVATIONS + "/{reservation_id}";
-    private static final String HELD =
-            "{\"hotel_id\":\"h\",\"reservation_id\":\"r-1\",\"room_type\":\"double\","
-                    + "\"first_night\":\"2027-03-01\",\"nights\":2,"
-                    + "\"guest\":{\"name\":\"Ann\",\"email\":null},"
-                    + "\"total\":241,\"status\":";
+    private static final String HELD = "{\"hotel_id\":\"h\",\"reservation_id\":\"r-1\",\"room_type\":\"double\","
+            + "\"first_night\":\"2027-03-01\",\"nights\":2,"
+            + "\"guest\":{\"name\":\"Ann\",\"email\":null},"
+            + "\"total\":241,\"status\":";
 
     private final CalledFeature<?> hotel = new CalledFeature<>(new RoomsFeature());
 
     @BeforeEach
     void oneRoom() {
         assertEquals(
-                "DONE {\"hotel_id\":\"h\",\"room_type\":\"double\",\"count\":1,\"price\":120.5,"
-                        + "\"note\":null}",
+                "DONE {\"hotel_id\":\"h\",\"room_type\":\"double\",\"count\":1,\"price\":120.5," + "\"note\":null}",
                 put("count", 1L, "price", new BigDecimal("120.50")));
     }
 
@@ -49,8 +47,7 @@ class RoomsTest {
 
         assertEquals(first, reserve("r-1"));
         assertEquals(
-                "reservation-exists-different {\"differs\":[\"nights\",\"hold_days\"],"
-                        + "\"position\":\"1:2\"}",
+                "reservation-exists-different {\"differs\":[\"nights\",\"hold_days\"]," + "\"position\":\"1:2\"}",
                 reserve("r-1", "hold_days", 5L, "nights", 1L));
     }
 
@@ -71,9 +68,7 @@ class RoomsTest {
         assertEquals("invalid-field price", put("count", 1L, "price", new BigDecimal("0.001")));
         assertEquals("invalid-field price", put("count", 1L));
         assertEquals("invalid-field guest/name", reserve("r-1", "guest", Map.of()));
-        assertEquals(
-                "unknown-field guest/nam",
-                reserve("r-1", "guest", Map.of("name", "Ann", "nam", "x")));
+        assertEquals("unknown-field guest/nam", reserve("r-1", "guest", Map.of("name", "Ann", "nam", "x")));
     }
 
     private String put(Object... fields) {

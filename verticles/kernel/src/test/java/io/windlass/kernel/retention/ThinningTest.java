@@ -21,8 +21,9 @@ class ThinningTest {
     private static final LogSettings LOG = new LogSettings("p/1", 1, 1_000, 250, 250);
     private static final long NO_LIMIT = Long.MAX_VALUE;
     private static final Thinning.Bounds FREE = new Thinning.Bounds(NO_LIMIT, NO_LIMIT, true);
-    private static final List<History.Begin> SEGMENTS =
-            LongStream.of(1, 11, 21, 31, 41).mapToObj(at -> new History.Begin(at, at)).toList();
+    private static final List<History.Begin> SEGMENTS = LongStream.of(1, 11, 21, 31, 41)
+            .mapToObj(at -> new History.Begin(at, at))
+            .toList();
 
     private record Needed(EventRange range) implements NeededEvents<Object> {
         @Override
@@ -40,12 +41,11 @@ class ThinningTest {
     void exactlyTheSegmentsThatARangeTouchesAreKeptAlsoWithoutBytes() throws IOException {
         for (long first = 1; first <= 40; first++) {
             for (long last = first; last <= 40; last++) {
-                List<Long> touched =
-                        LongStream.rangeClosed(first, last)
-                                .map(at -> at - (at - 1) % 10)
-                                .distinct()
-                                .boxed()
-                                .toList();
+                List<Long> touched = LongStream.rangeClosed(first, last)
+                        .map(at -> at - (at - 1) % 10)
+                        .distinct()
+                        .boxed()
+                        .toList();
                 assertEquals(
                         touched,
                         plan(new EventRange(first, last, 0), FREE).files().stream()
@@ -62,9 +62,7 @@ class ThinningTest {
 
     @Test
     void beforeAllNodesKnowKeptFilesOnlyTheDeadBeginningGoes() throws IOException {
-        assertEquals(
-                11,
-                start(new EventRange(15, 15, 1), new Thinning.Bounds(NO_LIMIT, NO_LIMIT, false)));
+        assertEquals(11, start(new EventRange(15, 15, 1), new Thinning.Bounds(NO_LIMIT, NO_LIMIT, false)));
     }
 
     @Test

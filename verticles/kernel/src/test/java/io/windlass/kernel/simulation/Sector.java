@@ -25,12 +25,11 @@ final class Sector {
     /** A new version in which a range is about to be overwritten; damage outside it stays. */
     Sector rewritten(int start, int count) {
         Sector next = new Sector(bytes.clone());
-        before.forEach(
-                (at, old) -> {
-                    if (at < start || at >= start + count) {
-                        next.before.put(at, old);
-                    }
-                });
+        before.forEach((at, old) -> {
+            if (at < start || at >= start + count) {
+                next.before.put(at, old);
+            }
+        });
         return next;
     }
 

@@ -73,20 +73,18 @@ final class Sectors {
 
     /** Makes all that was written durable. */
     void sync() {
-        unsynced.forEach(
-                (number, versions) -> durable.put(number, versions.get(versions.size() - 1)));
+        unsynced.forEach((number, versions) -> durable.put(number, versions.get(versions.size() - 1)));
         unsynced.clear();
     }
 
     /** Lets each unsynced sector become one of its versions, or stay as it was at the last sync. */
     void settle(Entropy entropy) {
-        unsynced.forEach(
-                (number, versions) -> {
-                    int pick = (int) Long.remainderUnsigned(entropy.next(), versions.size() + 1L);
-                    if (pick < versions.size()) {
-                        durable.put(number, versions.get(pick));
-                    }
-                });
+        unsynced.forEach((number, versions) -> {
+            int pick = (int) Long.remainderUnsigned(entropy.next(), versions.size() + 1L);
+            if (pick < versions.size()) {
+                durable.put(number, versions.get(pick));
+            }
+        });
         unsynced.clear();
     }
 
@@ -98,8 +96,7 @@ final class Sectors {
     }
 
     boolean isDamaged() {
-        return Stream.concat(durable.values().stream(), unsyncedVersions())
-                .anyMatch(Sector::isDamaged);
+        return Stream.concat(durable.values().stream(), unsyncedVersions()).anyMatch(Sector::isDamaged);
     }
 
     /** The original values of the flipped bytes in the newest version, by offset. */
@@ -107,9 +104,7 @@ final class Sectors {
         SortedMap<Long, Byte> all = new TreeMap<>();
         TreeMap<Long, Sector> newest = new TreeMap<>(durable);
         unsynced.forEach((number, versions) -> newest.put(number, newest(number)));
-        newest.forEach(
-                (number, sector) ->
-                        sector.damage().forEach((at, old) -> all.put(number * BYTES + at, old)));
+        newest.forEach((number, sector) -> sector.damage().forEach((at, old) -> all.put(number * BYTES + at, old)));
         return all;
     }
 
@@ -120,8 +115,7 @@ final class Sectors {
     }
 
     private Stream<Sector> versions(long number) {
-        return Stream.concat(
-                Stream.of(durable.get(number)), unsynced.getOrDefault(number, List.of()).stream());
+        return Stream.concat(Stream.of(durable.get(number)), unsynced.getOrDefault(number, List.of()).stream());
     }
 
     private Stream<Sector> unsyncedVersions() {
@@ -130,8 +124,6 @@ final class Sectors {
 
     private Sector newest(long number) {
         List<Sector> versions = unsynced.get(number);
-        return versions == null
-                ? durable.getOrDefault(number, ZEROS)
-                : versions.get(versions.size() - 1);
+        return versions == null ? durable.getOrDefault(number, ZEROS) : versions.get(versions.size() - 1);
     }
 }

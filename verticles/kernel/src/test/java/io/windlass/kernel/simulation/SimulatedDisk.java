@@ -141,12 +141,11 @@ public final class SimulatedDisk implements Disk {
     public Set<String> damaged() {
         Set<String> damaged = new TreeSet<>(lost.keySet());
         damaged.removeAll(names.keySet());
-        names.forEach(
-                (path, content) -> {
-                    if (content.isDamaged()) {
-                        damaged.add(path);
-                    }
-                });
+        names.forEach((path, content) -> {
+            if (content.isDamaged()) {
+                damaged.add(path);
+            }
+        });
         return damaged;
     }
 

@@ -66,82 +66,76 @@ class SimulatedDiskTest extends DiskContract {
 
     @Test
     void aCrashKeepsAnySubsetOfUnsyncedSectors() throws IOException {
-        Story story =
-                disk -> {
-                    DiskFile file = disk.create("f", 4096);
-                    write(file, 0, "x".repeat(3 * Sectors.BYTES));
-                    disk.crash();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 3);
-                };
+        Story story = disk -> {
+            DiskFile file = disk.create("f", 4096);
+            write(file, 0, "x".repeat(3 * Sectors.BYTES));
+            disk.crash();
+            disk.restart();
+            return firstBytesOfSectors(disk, 3);
+        };
         assertEquals(Set.of("...", "..x", ".x.", ".xx", "x..", "x.x", "xx.", "xxx"), told(story));
     }
 
     @Test
     void aCrashKeepsAnyVersionOfASectorSinceTheLastSync() throws IOException {
-        Story story =
-                disk -> {
-                    DiskFile file = disk.create("f", 4096);
-                    write(file, 0, "a");
-                    file.sync();
-                    write(file, 0, "b");
-                    write(file, 0, "c");
-                    disk.crash();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 1);
-                };
+        Story story = disk -> {
+            DiskFile file = disk.create("f", 4096);
+            write(file, 0, "a");
+            file.sync();
+            write(file, 0, "b");
+            write(file, 0, "c");
+            disk.crash();
+            disk.restart();
+            return firstBytesOfSectors(disk, 1);
+        };
         assertEquals(Set.of("a", "b", "c"), told(story));
     }
 
     @Test
     void aSyncedWriteSurvivesEveryCrash() throws IOException {
-        Story story =
-                disk -> {
-                    DiskFile file = disk.create("f", 4096);
-                    write(file, 0, "a");
-                    file.sync();
-                    disk.crash();
-                    disk.restart();
-                    disk.crash();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 1);
-                };
+        Story story = disk -> {
+            DiskFile file = disk.create("f", 4096);
+            write(file, 0, "a");
+            file.sync();
+            disk.crash();
+            disk.restart();
+            disk.crash();
+            disk.restart();
+            return firstBytesOfSectors(disk, 1);
+        };
         assertEquals(Set.of("a"), told(story));
     }
 
     @Test
     void aKilledProcessLosesNothingUntilThePowerFails() throws IOException {
-        Story killed =
-                disk -> {
-                    write(disk.create("f", 4096), 0, "a");
-                    disk.kill();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 1);
-                };
+        Story killed = disk -> {
+            write(disk.create("f", 4096), 0, "a");
+            disk.kill();
+            disk.restart();
+            return firstBytesOfSectors(disk, 1);
+        };
         assertEquals(Set.of("a"), told(killed));
-        Story killedThenCrashed =
-                disk -> {
-                    write(disk.create("f", 4096), 0, "a");
-                    disk.kill();
-                    disk.crash();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 1);
-                };
+        Story killedThenCrashed = disk -> {
+            write(disk.create("f", 4096), 0, "a");
+            disk.kill();
+            disk.crash();
+            disk.restart();
+            return firstBytesOfSectors(disk, 1);
+        };
         assertEquals(Set.of(".", "a"), told(killedThenCrashed));
     }
 
     @Test
     void whatOpenFindsIsDurable() throws IOException {
-        Story story =
-                disk -> {
-                    write(disk.create("f", 4096), 0, "a");
-                    disk.kill();
-                    disk.restart();
-                    disk.open("f");
-                    disk.crash();
-                    disk.restart();
-                    return firstBytesOfSectors(disk, 1);
-                };
+        Story story = disk -> {
+            write(disk.create("f", 4096), 0, "a");
+            disk.kill();
+            disk.restart();
+            disk.open("f");
+            disk.crash();
+            disk.restart();
+            return firstBytesOfSectors(disk, 1);
+        };
         assertEquals(Set.of("a"), told(story));
     }
 
@@ -166,12 +160,11 @@ class SimulatedDiskTest extends DiskContract {
     /** Runs the action with a crash before its step {@code at}; false if it has fewer steps. */
     private static boolean crashed(SimulatedDisk disk, int at, Story action) throws IOException {
         int[] step = {0};
-        disk.beforeStep(
-                what -> {
-                    if (step[0]++ == at) {
-                        disk.crash();
-                    }
-                });
+        disk.beforeStep(what -> {
+            if (step[0]++ == at) {
+                disk.crash();
+            }
+        });
         boolean crashed = false;
         try {
             action.tell(disk);
@@ -190,14 +183,10 @@ class SimulatedDiskTest extends DiskContract {
             for (int at = 0; at < 4; at++) {
                 SimulatedDisk disk = disk(seed);
                 disk.replace("vote", bytes("old"));
-                boolean crashed =
-                        crashed(
-                                disk,
-                                at,
-                                it -> {
-                                    it.replace("vote", bytes("new"));
-                                    return "";
-                                });
+                boolean crashed = crashed(disk, at, it -> {
+                    it.replace("vote", bytes("new"));
+                    return "";
+                });
                 outcomes.add(at + (crashed ? "!" : " ") + text(disk.read("vote")));
             }
         }
@@ -210,14 +199,10 @@ class SimulatedDiskTest extends DiskContract {
         for (int seed = 0; seed < SEEDS; seed++) {
             for (int at = 0; at < 3; at++) {
                 SimulatedDisk disk = disk(seed);
-                boolean crashed =
-                        crashed(
-                                disk,
-                                at,
-                                it -> {
-                                    it.create("f", 4096).close();
-                                    return "";
-                                });
+                boolean crashed = crashed(disk, at, it -> {
+                    it.create("f", 4096).close();
+                    return "";
+                });
                 String found = disk.list("").isEmpty() ? "" : firstBytesOfSectors(disk, 2);
                 outcomes.add(at + (crashed ? "!" : " ") + found);
             }
@@ -231,57 +216,52 @@ class SimulatedDiskTest extends DiskContract {
 
     @Test
     void theNthWriteFailsAndLeavesAPart() throws IOException {
-        Story story =
-                disk -> {
-                    DiskFile file = disk.create("f", 4096);
-                    disk.fail(Operation.WRITE, 2);
-                    write(file, 3 * Sectors.BYTES, "y");
-                    assertThrows(
-                            IOException.class, () -> write(file, 0, "x".repeat(2 * Sectors.BYTES)));
-                    write(file, 2 * Sectors.BYTES, "z");
-                    file.close();
-                    return firstBytesOfSectors(disk, 4);
-                };
+        Story story = disk -> {
+            DiskFile file = disk.create("f", 4096);
+            disk.fail(Operation.WRITE, 2);
+            write(file, 3 * Sectors.BYTES, "y");
+            assertThrows(IOException.class, () -> write(file, 0, "x".repeat(2 * Sectors.BYTES)));
+            write(file, 2 * Sectors.BYTES, "z");
+            file.close();
+            return firstBytesOfSectors(disk, 4);
+        };
         assertEquals(Set.of("..zy", "x.zy", "xxzy"), told(story));
     }
 
     @Test
     void afterAFailedSyncDataIsGoneThoughTheNextSyncSucceeds() throws IOException {
-        Story story =
-                disk -> {
-                    DiskFile file = disk.create("f", 4096);
-                    disk.fail(Operation.SYNC, 1);
-                    write(file, 0, "x".repeat(2 * Sectors.BYTES));
-                    assertThrows(IOException.class, file::sync);
-                    file.sync();
-                    file.close();
-                    return firstBytesOfSectors(disk, 2);
-                };
+        Story story = disk -> {
+            DiskFile file = disk.create("f", 4096);
+            disk.fail(Operation.SYNC, 1);
+            write(file, 0, "x".repeat(2 * Sectors.BYTES));
+            assertThrows(IOException.class, file::sync);
+            file.sync();
+            file.close();
+            return firstBytesOfSectors(disk, 2);
+        };
         assertEquals(Set.of("..", ".x", "x.", "xx"), told(story));
     }
 
     @Test
     void aFailedReplaceLeavesEitherContent() throws IOException {
-        Story story =
-                disk -> {
-                    disk.replace("vote", bytes("old"));
-                    disk.fail(Operation.REPLACE, 1);
-                    assertThrows(IOException.class, () -> disk.replace("vote", bytes("new")));
-                    disk.crash();
-                    disk.restart();
-                    return text(disk.read("vote"));
-                };
+        Story story = disk -> {
+            disk.replace("vote", bytes("old"));
+            disk.fail(Operation.REPLACE, 1);
+            assertThrows(IOException.class, () -> disk.replace("vote", bytes("new")));
+            disk.crash();
+            disk.restart();
+            return text(disk.read("vote"));
+        };
         assertEquals(Set.of("old", "new"), told(story));
     }
 
     @Test
     void aFailedCreateLeavesNothingOrZeros() throws IOException {
-        Story story =
-                disk -> {
-                    disk.fail(Operation.CREATE, 1);
-                    assertThrows(IOException.class, () -> disk.create("f", 4096));
-                    return disk.list("").isEmpty() ? "" : firstBytesOfSectors(disk, 2);
-                };
+        Story story = disk -> {
+            disk.fail(Operation.CREATE, 1);
+            assertThrows(IOException.class, () -> disk.create("f", 4096));
+            return disk.list("").isEmpty() ? "" : firstBytesOfSectors(disk, 2);
+        };
         assertEquals(Set.of("", ".."), told(story));
     }
 

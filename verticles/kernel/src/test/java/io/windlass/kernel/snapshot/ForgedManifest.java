@@ -22,12 +22,13 @@ public final class ForgedManifest {
 
     /** The names of the sealed files that a snapshot refers to. */
     public static List<String> sealedFiles(byte[] manifest) throws IOException {
-        return Manifest.decode(manifest).holdings().stream().map(SealedFileInfo::name).toList();
+        return Manifest.decode(manifest).holdings().stream()
+                .map(SealedFileInfo::name)
+                .toList();
     }
 
     /** The manifest with checksums and digest of the parts as they are. */
-    public static byte[] of(byte[] manifest, List<RowType<?>> types, Parts parts)
-            throws IOException {
+    public static byte[] of(byte[] manifest, List<RowType<?>> types, Parts parts) throws IOException {
         Manifest honest = Manifest.decode(manifest);
         Tables tables = new Tables(types);
         tables.ageing().begin(honest.holdings(), table -> Filters.NONE);
@@ -36,12 +37,8 @@ public final class ForgedManifest {
             byte[] content = parts.read(forged.size());
             tables.load(part.table(), part.words(), content);
             int crc = Hashes.crc32c(content, 0, content.length);
-            forged.add(
-                    new Manifest.Part(
-                            part.table(), part.words(), part.count(), content.length, crc));
+            forged.add(new Manifest.Part(part.table(), part.words(), part.count(), content.length, crc));
         }
-        return new Manifest(
-                        honest.partition(), honest.last(), tables.digest(), honest.base(), forged)
-                .encode();
+        return new Manifest(honest.partition(), honest.last(), tables.digest(), honest.base(), forged).encode();
     }
 }

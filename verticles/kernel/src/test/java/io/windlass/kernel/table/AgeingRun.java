@@ -173,9 +173,7 @@ final class AgeingRun {
         Tables young = tables();
         for (Stamp stamp : all) {
             young.committed().rows(Stamp.ROWS).put(stamp);
-            young.committed()
-                    .rows(Cell.ROWS)
-                    .put(new Cell(stamp.sequence() % 7, 0, stamp.sequence()));
+            young.committed().rows(Cell.ROWS).put(new Cell(stamp.sequence() % 7, 0, stamp.sequence()));
         }
         return young.digest();
     }

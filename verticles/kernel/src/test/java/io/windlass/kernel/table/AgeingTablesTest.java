@@ -72,8 +72,7 @@ class AgeingTablesTest {
             long second = key.second() + 1;
             long sum = key.first() * FACTOR + Long.rotateLeft(key.second(), 21);
             long first = (sum - Long.rotateLeft(second, 21)) * inverse(FACTOR);
-            assertEquals(
-                    Key.hash64(key.first(), key.second(), 0, 0), Key.hash64(first, second, 0, 0));
+            assertEquals(Key.hash64(key.first(), key.second(), 0, 0), Key.hash64(first, second, 0, 0));
             run.compare(new Key(first, second, 0, 0));
             run.compare(key);
         }

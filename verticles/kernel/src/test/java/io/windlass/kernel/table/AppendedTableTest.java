@@ -68,8 +68,10 @@ class AppendedTableTest {
         List<CutPart> parts = tables.cut().parts();
         assertTrue(parts.size() > 1, parts.size() + " parts");
         for (CutPart part : parts) {
-            List<Integer> sizes = part.pieces().stream().map(piece -> piece.get().length).toList();
-            assertEquals(part.bytes(), sizes.stream().mapToLong(Integer::longValue).sum());
+            List<Integer> sizes =
+                    part.pieces().stream().map(piece -> piece.get().length).toList();
+            assertEquals(
+                    part.bytes(), sizes.stream().mapToLong(Integer::longValue).sum());
             sizes.forEach(size -> assertTrue(size <= CutPart.PIECE_BYTES, size + " bytes"));
         }
         Tables loaded = new Tables(List.of(OnceCell.ROWS));
@@ -125,8 +127,7 @@ class AppendedTableTest {
         assertEquals(find(key).isPresent(), decided.contains(OnceCell.key(key)));
         Optional<OnceCell> down = Optional.ofNullable(modelCommitted.get(key));
         assertEquals(down, committed.find(OnceCell.key(key)));
-        assertEquals(
-                down.map(OnceCell::value).orElse(-1L), committed.word(OnceCell.key(key), 4, -1));
+        assertEquals(down.map(OnceCell::value).orElse(-1L), committed.word(OnceCell.key(key), 4, -1));
         int waiting = modelSealed.stream().mapToInt(Map::size).sum() + modelOpen.size();
         assertEquals(modelCommitted.size(), committed.count());
         assertEquals(modelCommitted.size() + waiting, decided.count());

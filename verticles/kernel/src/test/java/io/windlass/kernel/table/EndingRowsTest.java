@@ -168,10 +168,8 @@ class EndingRowsTest {
 
     private boolean has(Key key) {
         Optional<Cell> row = leader.decided().rows(Cell.ROWS).find(key);
-        row.ifPresent(
-                cell ->
-                        assertArrayEquals(
-                                model.get(key), leader.decided().bytes().get(cell.value())));
+        row.ifPresent(cell ->
+                assertArrayEquals(model.get(key), leader.decided().bytes().get(cell.value())));
         return row.isPresent();
     }
 

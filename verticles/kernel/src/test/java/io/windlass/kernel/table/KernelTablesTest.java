@@ -66,19 +66,18 @@ class KernelTablesTest {
     @Test
     void whatAViewHoldsIsMemoryOfTheTables() {
         long before = tables.memoryBytes();
-        committed.follow(
-                new RowFollower() {
-                    @Override
-                    public void leaves(int row, long[] words, int at) {}
+        committed.follow(new RowFollower() {
+            @Override
+            public void leaves(int row, long[] words, int at) {}
 
-                    @Override
-                    public void enters(int row, long[] words, int at) {}
+            @Override
+            public void enters(int row, long[] words, int at) {}
 
-                    @Override
-                    public long memoryBytes() {
-                        return 1_000;
-                    }
-                });
+            @Override
+            public long memoryBytes() {
+                return 1_000;
+            }
+        });
         assertEquals(before + 1_000, tables.memoryBytes());
     }
 

@@ -15,12 +15,8 @@ class SortedLongsTest {
         TreeSet<Long> model = new TreeSet<>();
         for (int step = 0; step < 60_000; step++) {
             long value = random.nextInt(5_000);
-            assertEquals(
-                    Objects.requireNonNullElse(model.ceiling(value), SortedLongs.NONE),
-                    set.ceiling(value));
-            assertEquals(
-                    Objects.requireNonNullElse(model.lower(value), SortedLongs.NONE),
-                    set.lower(value));
+            assertEquals(Objects.requireNonNullElse(model.ceiling(value), SortedLongs.NONE), set.ceiling(value));
+            assertEquals(Objects.requireNonNullElse(model.lower(value), SortedLongs.NONE), set.lower(value));
             boolean grows = step / 5_000 % 2 == 0;
             if (grows && model.add(value)) {
                 set.add(value);

@@ -49,8 +49,7 @@ record Alert(
     private static final int CHARS_MAX = 16_000;
     private static final int DIGEST_CHARS = 16;
 
-    static final String TOO_LONG =
-            "the labels and annotations of an alert may have " + CHARS_MAX + " characters";
+    static final String TOO_LONG = "the labels and annotations of an alert may have " + CHARS_MAX + " characters";
 
     boolean isTooLong() {
         return Json.write(this).length() > CHARS_MAX;
@@ -63,9 +62,7 @@ record Alert(
 
     static String digest(String text) {
         try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(hash).substring(0, DIGEST_CHARS);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException(impossible);
@@ -86,48 +83,18 @@ record Alert(
 
     Alert with(State newState, long fired, long missing, long ends) {
         return new Alert(
-                rule,
-                labels,
-                annotations,
-                value,
-                newState,
-                activeAt,
-                fired,
-                missing,
-                ends,
-                isAnnounced,
-                generatorUrl);
+                rule, labels, annotations, value, newState, activeAt, fired, missing, ends, isAnnounced, generatorUrl);
     }
 
     /** A copy with the value and annotations of the newest evaluation. */
     Alert seen(String newValue, Map<String, String> newAnnotations) {
         return new Alert(
-                rule,
-                labels,
-                newAnnotations,
-                newValue,
-                state,
-                activeAt,
-                firedAt,
-                0,
-                endsAt,
-                isAnnounced,
-                generatorUrl);
+                rule, labels, newAnnotations, newValue, state, activeAt, firedAt, 0, endsAt, isAnnounced, generatorUrl);
     }
 
     /** A copy with {@code isAnnounced} set to {@code isNext}. */
     Alert announced(boolean isNext) {
         return new Alert(
-                rule,
-                labels,
-                annotations,
-                value,
-                state,
-                activeAt,
-                firedAt,
-                missingSince,
-                endsAt,
-                isNext,
-                generatorUrl);
+                rule, labels, annotations, value, state, activeAt, firedAt, missingSince, endsAt, isNext, generatorUrl);
     }
 }

@@ -29,16 +29,14 @@ final class AlertListing {
         this.board = board;
         this.query = query;
         this.muting = new Muting(board, all, now);
-        this.receivers =
-                query.all("receiver").stream()
-                        .filter(text -> !text.isEmpty())
-                        .map(text -> Matcher.of("name", Matcher.Kind.MATCHES, text, memory))
-                        .toList();
-        this.selected =
-                all.stream()
-                        .filter(alert -> alert.firing() && Matchers.match(filter, alert.labels()))
-                        .filter(this::hasWantedState)
-                        .toList();
+        this.receivers = query.all("receiver").stream()
+                .filter(text -> !text.isEmpty())
+                .map(text -> Matcher.of("name", Matcher.Kind.MATCHES, text, memory))
+                .toList();
+        this.selected = all.stream()
+                .filter(alert -> alert.firing() && Matchers.match(filter, alert.labels()))
+                .filter(this::hasWantedState)
+                .toList();
     }
 
     private boolean hasWantedState(SentAlert alert) {
@@ -55,10 +53,7 @@ final class AlertListing {
 
     List<Map<String, Object>> alerts() {
         return selected.stream()
-                .filter(
-                        alert ->
-                                receivers.isEmpty()
-                                        || routes(alert).stream().anyMatch(this::isWanted))
+                .filter(alert -> receivers.isEmpty() || routes(alert).stream().anyMatch(this::isWanted))
                 .map(alert -> shown(alert, List.of()))
                 .toList();
     }
@@ -77,14 +72,14 @@ final class AlertListing {
             if (isWanted(group.route()) && (mutedBy.isEmpty() || query.isWanted("muted"))) {
                 chars += group.alerts().stream().mapToLong(AlertListing::chars).sum();
                 if (chars > GROUPS_CHARS_MAX) {
-                    throw AlertingException.invalid(
-                            "the groups have more than 32 MB: ask with filter or receiver");
+                    throw AlertingException.invalid("the groups have more than 32 MB: ask with filter or receiver");
                 }
                 Map<String, Object> shown = new LinkedHashMap<>();
                 shown.put("labels", group.labels().asMap());
                 shown.put("receiver", Map.of("name", group.route().receiver()));
                 shown.put(
-                        "alerts", group.alerts().stream().map(one -> shown(one, mutedBy)).toList());
+                        "alerts",
+                        group.alerts().stream().map(one -> shown(one, mutedBy)).toList());
                 all.add(shown);
             }
         }

@@ -36,8 +36,7 @@ final class AlertLog {
 
     /** The plan that puts the result of a lookup first into {@code found}. */
     static <R> Plan<Alerts> query(int tenant, Lookup<Alerts, R> lookup, List<R> found) {
-        var inquiry =
-                new Verb.Inquiry<>(Route.lowest(tenant), lookup.into(one -> found.add(0, one)));
+        var inquiry = new Verb.Inquiry<>(Route.lowest(tenant), lookup.into(one -> found.add(0, one)));
         return partitions -> new Plan.Query<>(inquiry, Plan.Done::new);
     }
 
@@ -58,9 +57,7 @@ final class AlertLog {
     Answer answer(Plan<Alerts> plan) {
         CompletableFuture<Answer> done = new CompletableFuture<>();
         run(plan, done::complete);
-        Answer silence =
-                new Unavailable(
-                        Unavailable.Reason.OUTCOME_UNKNOWN, "the node does not answer: try again");
+        Answer silence = new Unavailable(Unavailable.Reason.OUTCOME_UNKNOWN, "the node does not answer: try again");
         return done.completeOnTimeout(silence, WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 
@@ -70,8 +67,7 @@ final class AlertLog {
         if (answer instanceof Answer.Accepted accepted) {
             return Optional.of(accepted.document());
         }
-        if (answer instanceof Rejected no
-                && no.rejection().code().equals(AlertsRejection.VERSION_CHANGED.code())) {
+        if (answer instanceof Rejected no && no.rejection().code().equals(AlertsRejection.VERSION_CHANGED.code())) {
             return Optional.empty();
         }
         throw AlertingException.of(answer);

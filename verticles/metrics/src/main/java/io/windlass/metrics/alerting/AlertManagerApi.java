@@ -41,64 +41,54 @@ public final class AlertManagerApi {
             versions.put(name, "");
         }
         versions.put("version", version);
-        return AlertResponse.ok(
-                Map.of(
-                        "cluster",
-                        Map.of("status", "disabled", "peers", List.of()),
-                        "versionInfo",
-                        versions,
-                        "config",
-                        Map.of("original", config),
-                        "uptime",
-                        Silence.time(startedAt)));
+        return AlertResponse.ok(Map.of(
+                "cluster",
+                Map.of("status", "disabled", "peers", List.of()),
+                "versionInfo",
+                versions,
+                "config",
+                Map.of("original", config),
+                "uptime",
+                Silence.time(startedAt)));
     }
 
     public AlertResponse receivers(AlertRequest query) {
-        return AlertResponse.ok(
-                board(query).receivers.keySet().stream()
-                        .map(name -> Map.of("name", name))
-                        .toList());
+        return AlertResponse.ok(board(query).receivers.keySet().stream()
+                .map(name -> Map.of("name", name))
+                .toList());
     }
 
     public AlertResponse alerts(AlertRequest query) {
-        return AlertResponse.ok(
-                new AlertListing(board(query), query, rounds.externalUrl()).alerts());
+        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl()).alerts());
     }
 
     public AlertResponse groups(AlertRequest query) {
-        return AlertResponse.ok(
-                new AlertListing(board(query), query, rounds.externalUrl()).groups());
+        return AlertResponse.ok(new AlertListing(board(query), query, rounds.externalUrl()).groups());
     }
 
     /** Stores the valid alerts of a request, and refuses it if there are others. */
     public AlertResponse post(AlertRequest query) {
         JsonNode sent = PostedAlerts.list(query.body());
-        List<String> refusals =
-                entries.exclusively(
-                        query.tenant(),
-                        () -> {
-                            AlertState board = board(query);
-                            List<String> reasons =
-                                    PostedAlerts.note(sent, board, System.currentTimeMillis());
-                            entries.change(query.tenant(), Optional.empty(), board.changes());
-                            return reasons;
-                        });
+        List<String> refusals = entries.exclusively(query.tenant(), () -> {
+            AlertState board = board(query);
+            List<String> reasons = PostedAlerts.note(sent, board, System.currentTimeMillis());
+            entries.change(query.tenant(), Optional.empty(), board.changes());
+            return reasons;
+        });
         if (refusals.isEmpty()) {
             return new AlertResponse(200, "");
         }
         rounds.meters().refusedAlerts.add(refusals.size());
-        throw AlertingException.invalid(
-                "%d of %d alerts are refused, the others are stored: %s"
-                        .formatted(refusals.size(), sent.size(), refusals.get(0)));
+        throw AlertingException.invalid("%d of %d alerts are refused, the others are stored: %s"
+                .formatted(refusals.size(), sent.size(), refusals.get(0)));
     }
 
     public AlertResponse silences(AlertRequest query) {
         List<Matcher> filter = Conditions.of(Map.of(), query.all("filter"));
-        return AlertResponse.ok(
-                board(query).silences.values().stream()
-                        .filter(silence -> isMeant(silence, filter))
-                        .map(AlertManagerApi::shown)
-                        .toList());
+        return AlertResponse.ok(board(query).silences.values().stream()
+                .filter(silence -> isMeant(silence, filter))
+                .map(AlertManagerApi::shown)
+                .toList());
     }
 
     /** Whether the texts of a silence's conditions pass a filter. */

@@ -23,11 +23,7 @@ public final class AlertMeters {
                 "windlass.alerting.failures",
                 "Rounds of alerting that failed, or found no room on the log for a notification",
                 failedRounds);
-        counter(
-                registry,
-                "windlass.alerts.refused",
-                "Posted alerts that were refused",
-                refusedAlerts);
+        counter(registry, "windlass.alerts.refused", "Posted alerts that were refused", refusedAlerts);
     }
 
     private static void counter(MeterRegistry registry, String name, String text, LongAdder sum) {

@@ -14,11 +14,7 @@ import java.util.function.Function;
  * @param version that of the entries on which a conditional write is based
  */
 public record AlertRequest(
-        int tenant,
-        String name,
-        Function<String, List<String>> parameters,
-        String body,
-        Optional<Long> version) {
+        int tenant, String name, Function<String, List<String>> parameters, String body, Optional<Long> version) {
     /** A request without a precondition. */
     AlertRequest(int tenant, String name, Function<String, List<String>> parameters, String body) {
         this(tenant, name, parameters, body, Optional.empty());

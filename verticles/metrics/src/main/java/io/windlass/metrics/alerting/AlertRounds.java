@@ -62,8 +62,7 @@ public final class AlertRounds {
      *
      * @param outside sends notifications
      */
-    public AlertRounds(
-            Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways) {
+    public AlertRounds(Vertx vertx, Entries entries, Outside outside, Samples samples, NotifierSettings ways) {
         this.vertx = vertx;
         this.workers = vertx.createSharedWorkerExecutor("alerts", 2, 10 * 60, TimeUnit.SECONDS);
         this.entries = entries;
@@ -109,23 +108,17 @@ public final class AlertRounds {
         }
         work(() -> look(call.tenant()))
                 .onFailure(trouble -> failed(call.tenant(), trouble))
-                .onComplete(
-                        done ->
-                                vertx.setTimer(
-                                        PAUSE_MILLIS,
-                                        timer ->
-                                                onResult.accept(
-                                                        CallResult.of(200, JsonMembers.NONE))));
+                .onComplete(done ->
+                        vertx.setTimer(PAUSE_MILLIS, timer -> onResult.accept(CallResult.of(200, JsonMembers.NONE))));
     }
 
     private Future<Boolean> work(Runnable task) {
-        Future<Boolean> done =
-                workers.executeBlocking(
-                        () -> {
-                            task.run();
-                            return true;
-                        },
-                        false);
+        Future<Boolean> done = workers.executeBlocking(
+                () -> {
+                    task.run();
+                    return true;
+                },
+                false);
         running.add(done);
         return done.onComplete(end -> running.remove(done));
     }
@@ -158,16 +151,13 @@ public final class AlertRounds {
         markers(tenant).retain(sources(board), now);
         settle(board, takeOver, now);
         new Announcements(board, now).run();
-        if (!new Dispatcher(board, now, externalUrl(), entries.isFormat3(tenant)).run()
-                || board.isConfigBroken()) {
+        if (!new Dispatcher(board, now, externalUrl(), entries.isFormat3(tenant)).run() || board.isConfigBroken()) {
             meters.failedRounds.increment();
         }
         endEscalations(board, now);
         if (RoundCommit.log(entries, tenant, board)) {
             deliveries.send(tenant, board, now, System.currentTimeMillis());
-            relays.computeIfAbsent(
-                            tenant,
-                            first -> new AlertmanagerClient(tenant, outside, notificationMeters()))
+            relays.computeIfAbsent(tenant, first -> new AlertmanagerClient(tenant, outside, notificationMeters()))
                     .run(board, externalUrl(), now);
         } else {
             boards.remove(tenant);
@@ -188,8 +178,7 @@ public final class AlertRounds {
 
     private static Set<String> sources(AlertState board) {
         return board.rules.values().stream()
-                .flatMap(
-                        group -> group.rules().stream().map(rule -> Evaluation.source(group, rule)))
+                .flatMap(group -> group.rules().stream().map(rule -> Evaluation.source(group, rule)))
                 .collect(Collectors.toSet());
     }
 
@@ -223,16 +212,12 @@ public final class AlertRounds {
                 new Evaluation(
                                 samples.of(tenant),
                                 markers(tenant)
-                                        .sink(Evaluation.source(group, group.rules().get(i))),
+                                        .sink(Evaluation.source(
+                                                group, group.rules().get(i))),
                                 board,
                                 now,
-                                () ->
-                                        samples.queries()
-                                                .ofRule(
-                                                        tenant,
-                                                        () ->
-                                                                System.nanoTime() - start
-                                                                        > RULE_NANOS_MAX),
+                                () -> samples.queries()
+                                        .ofRule(tenant, () -> System.nanoTime() - start > RULE_NANOS_MAX),
                                 takeOvers.get(tenant),
                                 externalUrl())
                         .run(group, group.rules().get(i));
@@ -253,10 +238,9 @@ public final class AlertRounds {
         Set<String> sources = sources(board);
         for (String key : List.copyOf(board.alerts.keySet())) {
             Alert alert = board.alerts.get(key);
-            boolean isLeft =
-                    alert.isOfRule()
-                            ? !sources.contains(alert.rule())
-                            : alert.endsAt() <= now && !takeOver.awaitsSender(key, alert, now);
+            boolean isLeft = alert.isOfRule()
+                    ? !sources.contains(alert.rule())
+                    : alert.endsAt() <= now && !takeOver.awaitsSender(key, alert, now);
             if (isLeft && alert.state() == State.PENDING) {
                 board.withdraw(alert);
             } else if (isLeft && alert.firing()) {
@@ -273,20 +257,18 @@ public final class AlertRounds {
 
     /** Drops the due phone calls that nobody needs any more. */
     static void endEscalations(AlertState board, long now) {
-        List<Notification> calls =
-                board.messages.values().stream()
-                        .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
-                        .toList();
+        List<Notification> calls = board.messages.values().stream()
+                .filter(one -> one.way() == Notification.Way.PHONE && one.nextAt() <= now)
+                .toList();
         if (calls.isEmpty()) {
             return;
         }
         List<SentAlert> alerts = SentAlert.all(board, "");
         Muting muting = new Muting(board, alerts, now);
-        Set<String> audible =
-                alerts.stream()
-                        .filter(alert -> alert.firing() && !muting.isMuted(alert))
-                        .map(SentAlert::key)
-                        .collect(Collectors.toSet());
+        Set<String> audible = alerts.stream()
+                .filter(alert -> alert.firing() && !muting.isMuted(alert))
+                .map(SentAlert::key)
+                .collect(Collectors.toSet());
         for (Notification call : calls) {
             NotifiedGroup notice = board.notices.get(call.group());
             if (notice == null || notice.firing().stream().noneMatch(audible::contains)) {

@@ -35,8 +35,7 @@ record AlertRoute(
         matchers = matchers == null ? null : Conditions.inPromql(matchers);
         groupBy = groupBy == null ? List.of("alertname") : List.copyOf(groupBy);
         groupWaitSeconds = groupWaitSeconds == null ? 30 : groupWaitSeconds;
-        groupIntervalSeconds =
-                groupIntervalSeconds == null ? INTERVAL_SECONDS : groupIntervalSeconds;
+        groupIntervalSeconds = groupIntervalSeconds == null ? INTERVAL_SECONDS : groupIntervalSeconds;
         repeatHours = repeatHours == null ? 4 : repeatHours;
     }
 
@@ -45,14 +44,12 @@ record AlertRoute(
         if (route.receiver == null || route.receiver.isEmpty()) {
             throw AlertingException.invalid("receiver must name a receiver");
         }
-        boolean sound =
-                isBetween(route.groupWaitSeconds, 0, SECONDS_MAX)
-                        && isBetween(route.groupIntervalSeconds, 1, SECONDS_MAX)
-                        && isBetween(route.repeatHours, 0.01, HOURS_MAX);
+        boolean sound = isBetween(route.groupWaitSeconds, 0, SECONDS_MAX)
+                && isBetween(route.groupIntervalSeconds, 1, SECONDS_MAX)
+                && isBetween(route.repeatHours, 0.01, HOURS_MAX);
         if (!sound) {
-            throw AlertingException.invalid(
-                    "group_wait_seconds must be 0 to 86400, group_interval_seconds 1 to 86400,"
-                            + " repeat_hours 0.01 to 8760");
+            throw AlertingException.invalid("group_wait_seconds must be 0 to 86400, group_interval_seconds 1 to 86400,"
+                    + " repeat_hours 0.01 to 8760");
         }
         route.node("");
         return route;
@@ -75,9 +72,7 @@ record AlertRoute(
                         groupWaitSeconds * 1000L,
                         Math.min(groupIntervalSeconds * 1000L, repeatMillis),
                         repeatMillis,
-                        resolveAtOnce == null
-                                ? groupIntervalSeconds == INTERVAL_SECONDS
-                                : resolveAtOnce),
+                        resolveAtOnce == null ? groupIntervalSeconds == INTERVAL_SECONDS : resolveAtOnce),
                 RouteNode.Schedule.ALWAYS,
                 true,
                 List.of());

@@ -63,13 +63,12 @@ final class AlertState {
     AlertState(Snapshot snapshot) {
         this.snapshot = snapshot;
         this.scrapes = ScrapeNotes.all(snapshot);
-        this.globals =
-                read(
-                                snapshot,
-                                Map.of("", scrapes.getOrDefault(ScrapeNotes.FILE, "")),
-                                Kind.SCRAPE,
-                                (name, file) -> ScrapeNotes.globals(scrapes))
-                        .getOrDefault("", Globals.NONE);
+        this.globals = read(
+                        snapshot,
+                        Map.of("", scrapes.getOrDefault(ScrapeNotes.FILE, "")),
+                        Kind.SCRAPE,
+                        (name, file) -> ScrapeNotes.globals(scrapes))
+                .getOrDefault("", Globals.NONE);
         read(
                         snapshot,
                         StoredRules.groups(snapshot.of(Kind.RULES)),
@@ -79,26 +78,26 @@ final class AlertState {
                 .forEach(group -> rules.put(group.key(), group.timed(globals)));
         this.config = config(snapshot);
         this.receivers = receivers(snapshot);
-        routes.addAll(
-                read(snapshot, Kind.ROUTE, (name, text) -> AlertRoute.parse(text).node(name))
-                        .values());
-        inhibitions.addAll(
-                read(snapshot, Kind.INHIBITION, (name, text) -> Inhibition.parse(text).rule())
-                        .values());
-        config.ifPresent(
-                file -> {
-                    receivers.putAll(file.receivers());
-                    routes.add(file.root());
-                    inhibitions.addAll(file.inhibitions());
-                });
-        this.silences =
-                read(snapshot, Kind.SILENCE, (name, text) -> Json.read(text, Silence.class));
+        routes.addAll(read(
+                        snapshot,
+                        Kind.ROUTE,
+                        (name, text) -> AlertRoute.parse(text).node(name))
+                .values());
+        inhibitions.addAll(read(
+                        snapshot,
+                        Kind.INHIBITION,
+                        (name, text) -> Inhibition.parse(text).rule())
+                .values());
+        config.ifPresent(file -> {
+            receivers.putAll(file.receivers());
+            routes.add(file.root());
+            inhibitions.addAll(file.inhibitions());
+        });
+        this.silences = read(snapshot, Kind.SILENCE, (name, text) -> Json.read(text, Silence.class));
         this.alerts = read(snapshot, Kind.ALERT, (name, text) -> Json.read(text, Alert.class));
-        this.notices =
-                read(snapshot, Kind.GROUP, (name, text) -> Json.read(text, NotifiedGroup.class));
+        this.notices = read(snapshot, Kind.GROUP, (name, text) -> Json.read(text, NotifiedGroup.class));
         notices.replaceAll((key, notice) -> notice.joined(snapshot.of(Kind.GROUP)));
-        this.messages =
-                read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
+        this.messages = read(snapshot, Kind.MESSAGE, (name, text) -> Json.read(text, Notification.class));
     }
 
     static String file(String name) {
@@ -109,21 +108,14 @@ final class AlertState {
      * The entries of a kind; one that cannot be read is left out. It comes from a newer version, or
      * from somebody who writes entries by hand.
      */
-    private static <T> Map<String, T> read(
-            Snapshot snapshot, Kind kind, BiFunction<String, String, T> reader) {
+    private static <T> Map<String, T> read(Snapshot snapshot, Kind kind, BiFunction<String, String, T> reader) {
         return read(snapshot, snapshot.of(kind), kind, reader);
     }
 
     private static <T> Map<String, T> read(
-            Snapshot snapshot,
-            Map<String, String> texts,
-            Kind kind,
-            BiFunction<String, String, T> reader) {
+            Snapshot snapshot, Map<String, String> texts, Kind kind, BiFunction<String, String, T> reader) {
         return snapshot.parsed()
-                .all(
-                        kind.name(),
-                        texts,
-                        (name, text) -> parse(kind, name, () -> reader.apply(name, text)));
+                .all(kind.name(), texts, (name, text) -> parse(kind, name, () -> reader.apply(name, text)));
     }
 
     private static <T> Optional<T> parse(Kind kind, String name, Supplier<T> reader) {
@@ -144,8 +136,7 @@ final class AlertState {
 
     /** Reads entries that depend on the templates, again whenever either changes. */
     private static <T> Optional<T> withTemplates(Snapshot snapshot, Kind kind, Supplier<T> reader) {
-        Map<String, Object> source =
-                Map.of(kind.word(), List.of(snapshot.of(kind), snapshot.of(Kind.TEMPLATE)));
+        Map<String, Object> source = Map.of(kind.word(), List.of(snapshot.of(kind), snapshot.of(Kind.TEMPLATE)));
         return snapshot
                 .parsed()
                 .all(kind.name(), source, (name, texts) -> parse(kind, "file", reader))
@@ -155,42 +146,34 @@ final class AlertState {
     }
 
     private static Map<String, Receiver> receivers(Snapshot snapshot) {
-        Supplier<Map<String, Receiver>> all =
-                () -> {
-                    Receivers reader = reader(snapshot);
-                    Map<String, Receiver> read = new TreeMap<>();
-                    snapshot.of(Kind.RECEIVER)
-                            .forEach(
-                                    (name, text) ->
-                                            parse(Kind.RECEIVER, name, () -> reader.parse(text))
-                                                    .ifPresent(one -> read.put(name, one)));
-                    return read;
-                };
+        Supplier<Map<String, Receiver>> all = () -> {
+            Receivers reader = reader(snapshot);
+            Map<String, Receiver> read = new TreeMap<>();
+            snapshot.of(Kind.RECEIVER)
+                    .forEach((name, text) ->
+                            parse(Kind.RECEIVER, name, () -> reader.parse(text)).ifPresent(one -> read.put(name, one)));
+            return read;
+        };
         return new TreeMap<>(withTemplates(snapshot, Kind.RECEIVER, all).orElse(Map.of()));
     }
 
     private static Optional<AlertmanagerConfig> config(Snapshot snapshot) {
         return ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE)
-                .flatMap(
-                        text ->
-                                withTemplates(
-                                        snapshot,
-                                        Kind.CONFIG,
-                                        () ->
-                                                AlertmanagerConfig.read(
-                                                        Section.of(Json.tree(text)),
-                                                        reader(snapshot))));
+                .flatMap(text -> withTemplates(
+                        snapshot,
+                        Kind.CONFIG,
+                        () -> AlertmanagerConfig.read(Section.of(Json.tree(text)), reader(snapshot))));
     }
 
     /** Whether the tenant has an {@code alertmanager.yml} that cannot be read. */
     boolean isConfigBroken() {
         return config.isEmpty()
-                && ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE).isPresent();
+                && ConfigFiles.text(snapshot.of(Kind.CONFIG), AlertmanagerConfig.FILE)
+                        .isPresent();
     }
 
     long resolveMillis() {
-        return config.map(AlertmanagerConfig::resolveMillis)
-                .orElse(AlertmanagerConfig.RESOLVE_MILLIS);
+        return config.map(AlertmanagerConfig::resolveMillis).orElse(AlertmanagerConfig.RESOLVE_MILLIS);
     }
 
     Map<String, String> externalLabels() {
@@ -209,16 +192,13 @@ final class AlertState {
 
     /** Takes the values and annotations that {@code before} has only in memory. */
     void keepEvaluations(AlertState before) {
-        alerts.replaceAll(
-                (key, logged) -> {
-                    Alert known = before.alerts.get(key);
-                    boolean isSame =
-                            known != null
-                                    && logged.isOfRule()
-                                    && known.seen(logged.value(), logged.annotations())
-                                            .equals(logged);
-                    return isSame ? known : logged;
-                });
+        alerts.replaceAll((key, logged) -> {
+            Alert known = before.alerts.get(key);
+            boolean isSame = known != null
+                    && logged.isOfRule()
+                    && known.seen(logged.value(), logged.annotations()).equals(logged);
+            return isSame ? known : logged;
+        });
     }
 
     /**
@@ -285,11 +265,10 @@ final class AlertState {
     void note(NotifiedGroup notice) {
         Map<String, String> entries = notice.entries();
         notices.put(notice.key(), notice);
-        entries.forEach(
-                (name, text) -> {
-                    addedGroups += isStored(name) ? 0 : 1;
-                    change(Kind.GROUP, name, text);
-                });
+        entries.forEach((name, text) -> {
+            addedGroups += isStored(name) ? 0 : 1;
+            change(Kind.GROUP, name, text);
+        });
         forgetPages(notice.key(), entries.size() - 1);
     }
 

@@ -45,35 +45,30 @@ final class AlertmanagerClient {
     /** Posts the alerts that are due. */
     void run(AlertState board, String externalUrl, long now) {
         posted.keySet().retainAll(board.receivers.keySet());
-        board.receivers.forEach(
-                (name, receiver) -> {
-                    if (receiver.alertmanager() != null) {
-                        List<SentAlert> alerts = routed(board, name, externalUrl, now);
-                        post(name, receiver.alertmanager().url(), alerts, now);
-                    }
-                });
+        board.receivers.forEach((name, receiver) -> {
+            if (receiver.alertmanager() != null) {
+                List<SentAlert> alerts = routed(board, name, externalUrl, now);
+                post(name, receiver.alertmanager().url(), alerts, now);
+            }
+        });
     }
 
     /** Alerts of other programs stay here: two nodes would keep each other's alive. */
-    private static List<SentAlert> routed(
-            AlertState board, String receiver, String externalUrl, long now) {
+    private static List<SentAlert> routed(AlertState board, String receiver, String externalUrl, long now) {
         List<SentAlert> all = SentAlert.all(board, externalUrl);
         Muting muting = new Muting(board, all, now);
-        Predicate<RouteNode> isOpen =
-                route ->
-                        route.receiver().equals(receiver)
-                                && route.schedule().mutedBy(now).isEmpty();
+        Predicate<RouteNode> isOpen = route -> route.receiver().equals(receiver)
+                && route.schedule().mutedBy(now).isEmpty();
         return all.stream()
                 .filter(alert -> alert.alert().isOfRule() && !muting.isMuted(alert))
-                .filter(
-                        alert ->
-                                RouteNode.taking(board.routes, alert.labels()).stream()
-                                        .anyMatch(isOpen))
+                .filter(alert ->
+                        RouteNode.taking(board.routes, alert.labels()).stream().anyMatch(isOpen))
                 .toList();
     }
 
     private void post(String receiver, String url, List<SentAlert> alerts, long now) {
-        List<String> states = alerts.stream().map(alert -> alert.key() + alert.firing()).toList();
+        List<String> states =
+                alerts.stream().map(alert -> alert.key() + alert.firing()).toList();
         Posted last = posted.get(receiver);
         if (last != null
                 && last.url().equals(url)
@@ -88,7 +83,9 @@ final class AlertmanagerClient {
                     call(
                             tenant,
                             url,
-                            alerts.subList(from, to).stream().map(SentAlert::grouped).toList(),
+                            alerts.subList(from, to).stream()
+                                    .map(SentAlert::grouped)
+                                    .toList(),
                             now),
                     result -> {
                         meters.count(NotificationMeters.ALERTMANAGER, result.isSuccess(), false);
@@ -96,12 +93,7 @@ final class AlertmanagerClient {
                             LOG.warn("Alertmanager of {} fails: {}", receiver, result.words());
                             long asked = result.retryAfterSeconds() * 1_000;
                             posted.put(
-                                    receiver,
-                                    new Posted(
-                                            url,
-                                            states,
-                                            now + Math.max(RETRY_MILLIS, asked),
-                                            asked > 0));
+                                    receiver, new Posted(url, states, now + Math.max(RETRY_MILLIS, asked), asked > 0));
                         }
                     });
         }

@@ -42,16 +42,14 @@ record AlertmanagerConfig(
         if (!file.has("route")) {
             throw file.invalid("route", "the file needs a route with a receiver");
         }
-        RouteNode root =
-                new RouteReader(receivers.keySet(), intervals, memory).root(file.section("route"));
+        RouteNode root = new RouteReader(receivers.keySet(), intervals, memory).root(file.section("route"));
         List<Section> rules = file.sections("inhibit_rules");
         if (rules.size() > INHIBITIONS_MAX) {
             throw file.invalid("inhibit_rules", "a file may have " + INHIBITIONS_MAX);
         }
         List<InhibitRule> inhibitions =
                 rules.stream().map(rule -> InhibitRule.read(rule, memory)).toList();
-        long resolveMillis =
-                file.section("global").duration("resolve_timeout").orElse(RESOLVE_MILLIS);
+        long resolveMillis = file.section("global").duration("resolve_timeout").orElse(RESOLVE_MILLIS);
         if (resolveMillis == 0) {
             throw file.invalid("global.resolve_timeout", "it has to be longer than 0");
         }
@@ -59,8 +57,7 @@ record AlertmanagerConfig(
             file.warn("tracing", "notifications are not traced");
         }
         file.end();
-        return new AlertmanagerConfig(
-                root, receivers, inhibitions, intervals, resolveMillis, file.warnings());
+        return new AlertmanagerConfig(root, receivers, inhibitions, intervals, resolveMillis, file.warnings());
     }
 
     /** The named time intervals; {@code mute_time_intervals} is their older place. */
@@ -69,8 +66,9 @@ record AlertmanagerConfig(
         for (String member : List.of("time_intervals", "mute_time_intervals")) {
             for (Section named : file.sections(member)) {
                 String name = named.text("name").orElse("");
-                List<TimeInterval> parts =
-                        named.sections("time_intervals").stream().map(TimeInterval::read).toList();
+                List<TimeInterval> parts = named.sections("time_intervals").stream()
+                        .map(TimeInterval::read)
+                        .toList();
                 if (name.isEmpty() || all.put(name, parts) != null) {
                     throw named.invalid("name", "each time interval needs a name of its own");
                 }

@@ -45,16 +45,14 @@ public final class AlertmanagerConfigApi {
         for (Section receiver : file.sections("receivers")) {
             String name = receiver.text("name").orElseThrow();
             if (stored.of(Kind.RECEIVER).containsKey(name)) {
-                receiver.unsupported(
-                        "name", "/v1/receivers/" + name + " has this name: delete or rename one");
+                receiver.unsupported("name", "/v1/receivers/" + name + " has this name: delete or rename one");
             }
         }
         file.refuseUnsupported();
         List<String> files = file.fileMembers();
         if (tenant != 0 && !files.isEmpty()) {
             throw QueryException.badData(
-                    String.join(", ", files)
-                            + ": only tenant 0 may name files of the node: write the value itself");
+                    String.join(", ", files) + ": only tenant 0 may name files of the node: write the value itself");
         }
     }
 

@@ -43,8 +43,7 @@ final class Announcements {
         if (Json.write(data).length() > DATA_CHARS_MAX) {
             data.put("annotations", Map.of());
         }
-        return new Notification(
-                id, Way.EVENT, "", "webhooks", event, "", "", Json.write(data), 0, now, now);
+        return new Notification(id, Way.EVENT, "", "webhooks", event, "", "", Json.write(data), 0, now, now);
     }
 
     private static Map<String, Object> data(Alert alert) {

@@ -37,8 +37,7 @@ final class Backtest {
     Map<String, Object> run(long from, long to) {
         long step = Math.max(STEP_MILLIS, (to - from) / (Engine.MAX_POINTS - 1) + 1);
         long start = System.nanoTime();
-        try (SampleBudget budget =
-                room.ofRequest(tenant, () -> System.nanoTime() - start > NANOS_MAX)) {
+        try (SampleBudget budget = room.ofRequest(tenant, () -> System.nanoTime() - start > NANOS_MAX)) {
             return budget.run(() -> run(from, to, step, budget));
         }
     }
@@ -52,7 +51,8 @@ final class Backtest {
             count += more.size();
             firings.addAll(more);
             firings.sort(Comparator.comparing(Firing::firedAt));
-            firings.subList(Math.min(FIRINGS_MAX, firings.size()), firings.size()).clear();
+            firings.subList(Math.min(FIRINGS_MAX, firings.size()), firings.size())
+                    .clear();
         }
         Map<String, Object> result = new LinkedHashMap<>();
         result.put("step_seconds", step / 1000.0);
@@ -78,12 +78,11 @@ final class Backtest {
                 long end = series.time(i) + step + rule.keepMillis();
                 long active = series.time(first);
                 long steps = (rule.forMillis() + step - 1) / step;
-                firings.add(
-                        new Firing(
-                                labels,
-                                Silence.time(active),
-                                Silence.time(active + steps * step),
-                                end > to ? null : Silence.time(end)));
+                firings.add(new Firing(
+                        labels,
+                        Silence.time(active),
+                        Silence.time(active + steps * step),
+                        end > to ? null : Silence.time(end)));
             }
             first = i + 1;
         }

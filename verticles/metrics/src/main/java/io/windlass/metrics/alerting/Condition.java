@@ -15,11 +15,7 @@ record Condition(String name, Matcher.Kind kind, String value) {
 
     /** The operators; of two that begin alike, the longer one comes first. */
     private static final List<Matcher.Kind> KINDS =
-            List.of(
-                    Matcher.Kind.MATCHES,
-                    Matcher.Kind.NOT_MATCHES,
-                    Matcher.Kind.NOT_EQUAL,
-                    Matcher.Kind.EQUAL);
+            List.of(Matcher.Kind.MATCHES, Matcher.Kind.NOT_MATCHES, Matcher.Kind.NOT_EQUAL, Matcher.Kind.EQUAL);
 
     /**
      * Parses a list such as <code>{severity = page, host=~"db.*"}</code>; the braces are optional.
@@ -72,7 +68,9 @@ record Condition(String name, Matcher.Kind kind, String value) {
         for (Matcher.Kind kind : KINDS) {
             if (!name.isEmpty() && rest.startsWith(kind.sign())) {
                 return new Condition(
-                        name, kind, unquoted(rest.substring(kind.sign().length()).strip()));
+                        name,
+                        kind,
+                        unquoted(rest.substring(kind.sign().length()).strip()));
             }
         }
         throw QueryException.badData("a matcher has a label, one of =, !=, =~ and !~, and a value");
@@ -117,10 +115,9 @@ record Condition(String name, Matcher.Kind kind, String value) {
     /** The conditions as they stand in a group key of Alertmanager. */
     static String key(List<Condition> conditions) {
         return conditions.stream()
-                .sorted(
-                        Comparator.comparing(Condition::name)
-                                .thenComparing(Condition::value)
-                                .thenComparing(Condition::kind))
+                .sorted(Comparator.comparing(Condition::name)
+                        .thenComparing(Condition::value)
+                        .thenComparing(Condition::kind))
                 .map(one -> one.name + one.kind.sign() + Labels.quoted(one.value))
                 .collect(Collectors.joining(",", "{", "}"));
     }

@@ -73,7 +73,9 @@ record Conditions(List<Matcher> matchers, String key) {
     /** Rewrites the texts that only Alertmanager reads, so that every release reads them. */
     static List<String> inPromql(List<String> texts) {
         LongConsumer memory = Matchers.limit();
-        return texts.stream().map(text -> inPromql(String.valueOf(text), memory)).toList();
+        return texts.stream()
+                .map(text -> inPromql(String.valueOf(text), memory))
+                .toList();
     }
 
     private static String inPromql(String text, LongConsumer memory) {
@@ -82,9 +84,7 @@ record Conditions(List<Matcher> matchers, String key) {
             return text;
         } catch (QueryException notPromql) {
             try {
-                return Condition.parse(text).stream()
-                        .map(Condition::inPromql)
-                        .collect(Collectors.joining(","));
+                return Condition.parse(text).stream().map(Condition::inPromql).collect(Collectors.joining(","));
             } catch (QueryException malformed) {
                 throw refusal(text, malformed);
             }

@@ -37,8 +37,7 @@ final class ConfigFiles {
      */
     static List<Change> changes(String name, String text) {
         if (text.length() > CHARS_MAX) {
-            throw AlertingException.invalid(
-                    "the file has more than " + CHARS_MAX + " characters as JSON: shorten it");
+            throw AlertingException.invalid("the file has more than " + CHARS_MAX + " characters as JSON: shorten it");
         }
         List<Change> changes = new ArrayList<>();
         int from = 0;

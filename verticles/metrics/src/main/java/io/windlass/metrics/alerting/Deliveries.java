@@ -84,13 +84,11 @@ final class Deliveries {
 
     /** The messages to attempt. A storm has an event for each alert, so events come last. */
     private List<Notification> due(int tenant, AlertState board, long roundAt) {
-        List<Notification> waiting =
-                board.messages.values().stream()
-                        .filter(message -> message.way() != Way.PART)
-                        .sorted(
-                                Comparator.comparing((Notification one) -> one.way() == Way.EVENT)
-                                        .thenComparingLong(Notification::firstAt))
-                        .toList();
+        List<Notification> waiting = board.messages.values().stream()
+                .filter(message -> message.way() != Way.PART)
+                .sorted(Comparator.comparing((Notification one) -> one.way() == Way.EVENT)
+                        .thenComparingLong(Notification::firstAt))
+                .toList();
         Map<List<Object>, Long> oldest = new HashMap<>();
         List<Notification> due = new ArrayList<>();
         long chars = sendingChars.get();
@@ -98,14 +96,9 @@ final class Deliveries {
             if (due.size() + sending.size() >= SENDING_MAX) {
                 break;
             }
-            boolean isNext =
-                    oldest.computeIfAbsent(lane(message), first -> message.firstAt())
-                            == message.firstAt();
-            boolean isBusy =
-                    sending.containsKey(key(tenant, message))
-                            || held.contains(key(tenant, message));
-            boolean hasRoom =
-                    message.parts() == null || chars + message.chars() <= SENDING_CHARS_MAX;
+            boolean isNext = oldest.computeIfAbsent(lane(message), first -> message.firstAt()) == message.firstAt();
+            boolean isBusy = sending.containsKey(key(tenant, message)) || held.contains(key(tenant, message));
+            boolean hasRoom = message.parts() == null || chars + message.chars() <= SENDING_CHARS_MAX;
             if (isNext && !isBusy && hasRoom && message.nextAt() <= roundAt) {
                 due.add(message);
                 chars += message.chars();
@@ -146,21 +139,15 @@ final class Deliveries {
         Promise<Void> done = Promise.promise();
         sending.put(key(tenant, message), done.future());
         sendingChars.addAndGet(message.chars());
-        Runnable finish =
-                () -> {
-                    sendingChars.addAndGet(-message.chars());
-                    sending.remove(key(tenant, message));
-                    done.complete();
-                };
+        Runnable finish = () -> {
+            sendingChars.addAndGet(-message.chars());
+            sending.remove(key(tenant, message));
+            done.complete();
+        };
         Receiver receiver = board.receivers.get(message.receiver());
         try {
             sender.send(
-                    tenant,
-                    message,
-                    board.messages,
-                    receiver,
-                    now,
-                    result -> sent(tenant, message, result, finish));
+                    tenant, message, board.messages, receiver, now, result -> sent(tenant, message, result, finish));
         } catch (RuntimeException unsendable) {
             sent(tenant, message, Sent.failed(unsendable.toString()), finish);
         }
@@ -184,32 +171,26 @@ final class Deliveries {
         }
         if (result.retryAfterSeconds() > 0 && held.add(key(tenant, message))) {
             vertx.setTimer(
-                    TimeUnit.SECONDS.toMillis(result.retryAfterSeconds()),
-                    timer -> held.remove(key(tenant, message)));
+                    TimeUnit.SECONDS.toMillis(result.retryAfterSeconds()), timer -> held.remove(key(tenant, message)));
         }
         finish.run();
     }
 
     /** Removes a message from the log. While the log refuses, only the removal is repeated. */
     private void remove(int tenant, Notification message, int attempt, Runnable finish) {
-        entries.submit(
-                tenant,
-                new Change(Kind.MESSAGE, message.id(), ""),
-                answer -> {
-                    if (answer instanceof Answer.Accepted) {
-                        finish.run();
-                    } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
-                        vertx.setTimer(
-                                REMOVAL_PAUSE_MILLIS,
-                                timer -> remove(tenant, message, attempt + 1, finish));
-                    } else {
-                        LOG.warn(
-                                "the delivery of {} could not be logged and will be repeated: {}",
-                                message.id(),
-                                AlertingException.of(answer).getMessage());
-                        finish.run();
-                    }
-                });
+        entries.submit(tenant, new Change(Kind.MESSAGE, message.id(), ""), answer -> {
+            if (answer instanceof Answer.Accepted) {
+                finish.run();
+            } else if (attempt < REMOVAL_ATTEMPTS_MAX) {
+                vertx.setTimer(REMOVAL_PAUSE_MILLIS, timer -> remove(tenant, message, attempt + 1, finish));
+            } else {
+                LOG.warn(
+                        "the delivery of {} could not be logged and will be repeated: {}",
+                        message.id(),
+                        AlertingException.of(answer).getMessage());
+                finish.run();
+            }
+        });
     }
 
     /** Waits a few seconds for the attempts in flight, so that a restart does not repeat them. */

@@ -77,9 +77,7 @@ final class Dispatcher {
         }
         for (String key : List.copyOf(board.notices.keySet())) {
             // A group whose route is gone stays while its alerts do, in case the route comes back.
-            if (!seen.contains(key)
-                    && board.notices.get(key).firing().stream()
-                            .noneMatch(board.alerts::containsKey)) {
+            if (!seen.contains(key) && board.notices.get(key).firing().stream().noneMatch(board.alerts::containsKey)) {
                 board.forgetNotice(key);
             }
         }
@@ -119,10 +117,7 @@ final class Dispatcher {
         for (SentAlert alert : routed.alerts()) {
             long arrivedAt = alert.alert().firedAt();
             if (alert.firing()) {
-                first =
-                        Math.min(
-                                first,
-                                arrivedAt + (alert.startsAt() + wait < arrivedAt ? 0 : wait));
+                first = Math.min(first, arrivedAt + (alert.startsAt() + wait < arrivedAt ? 0 : wait));
             }
         }
         return first;
@@ -199,10 +194,10 @@ final class Dispatcher {
         Told told = tell(group, true, messages);
         Told others = integrations(group, false).isEmpty() ? null : tell(group, false, messages);
         // The end of a muted alert is not sent. If it fires again, that is news.
-        List<String> left =
-                told.firing().stream().filter(key -> !group.ended().contains(key)).toList();
-        NotifiedGroup after =
-                before.flushed(new Told(left, told.at()), others, !messages.isEmpty(), now);
+        List<String> left = told.firing().stream()
+                .filter(key -> !group.ended().contains(key))
+                .toList();
+        NotifiedGroup after = before.flushed(new Told(left, told.at()), others, !messages.isEmpty(), now);
         if (isEarly) {
             keep(after.lingeringUntil(now + group.route().policy().intervalMillis()), messages);
         } else if (keep(after, messages) && group.isOver()) {
@@ -219,20 +214,19 @@ final class Dispatcher {
         all.addAll(sendsResolved ? group.resolved() : List.of());
         if (!all.isEmpty()) {
             // The ids do not depend on the time: a round that was logged in part is planned again.
-            long firedAt = all.stream().mapToLong(one -> one.alert().firedAt()).min().orElseThrow();
-            AlertGroup news =
-                    new AlertGroup(
-                            group.route().receiver(),
-                            group.notice().key(),
-                            group.route().groupKey(group.notice()),
-                            group.notice().labels(),
-                            all.stream().map(SentAlert::grouped).toList(),
-                            firedAt + "/" + group.notice().count(),
-                            externalUrl,
-                            now,
-                            isFormat3);
-            integrations(group, sendsResolved)
-                    .forEach(one -> messages.addAll(one.notifications(news)));
+            long firedAt =
+                    all.stream().mapToLong(one -> one.alert().firedAt()).min().orElseThrow();
+            AlertGroup news = new AlertGroup(
+                    group.route().receiver(),
+                    group.notice().key(),
+                    group.route().groupKey(group.notice()),
+                    group.notice().labels(),
+                    all.stream().map(SentAlert::grouped).toList(),
+                    firedAt + "/" + group.notice().count(),
+                    externalUrl,
+                    now,
+                    isFormat3);
+            integrations(group, sendsResolved).forEach(one -> messages.addAll(one.notifications(news)));
         }
         return new Told(keys(group.firing()), now);
     }

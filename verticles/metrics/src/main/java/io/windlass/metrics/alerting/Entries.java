@@ -59,9 +59,7 @@ public final class Entries {
             Map<Kind, Map<String, String>> copies = new TreeMap<>();
             for (AlertsQuestion.Shown entry : changed.entries()) {
                 copies.computeIfAbsent(entry.kind(), kind -> new TreeMap<>(of(kind)))
-                        .compute(
-                                entry.name(),
-                                (name, old) -> entry.text().isEmpty() ? null : entry.text());
+                        .compute(entry.name(), (name, old) -> entry.text().isEmpty() ? null : entry.text());
             }
             texts.forEach(copies::putIfAbsent);
             return new Snapshot(changed.version(), copies, parsed);
@@ -160,12 +158,8 @@ public final class Entries {
                 return Optional.empty();
             }
             // The leader may be another node, whose answer arrives as a plain document.
-            newest =
-                    version.map(
-                            old ->
-                                    JsonWriter.write(changed.get())
-                                            .toJsonObject()
-                                            .getLong("version"));
+            newest = version.map(
+                    old -> JsonWriter.write(changed.get()).toJsonObject().getLong("version"));
         }
         return newest;
     }
@@ -198,20 +192,16 @@ public final class Entries {
         log.run(submission(tenant, Optional.empty(), List.of(change)), onAnswer);
     }
 
-    private static Plan<Alerts> submission(
-            int tenant, Optional<Long> version, List<Change> changes) {
+    private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes) {
         boolean isNewer = changes.stream().anyMatch(change -> change.kind().needsFormat3());
         return submission(tenant, version, changes, isNewer);
     }
 
-    private static Plan<Alerts> submission(
-            int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
+    private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
         Optional<Malformed> invalid =
                 changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
         var plain = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
         AlertsCommand command = isNewer ? new AlertsCommand.ChangeNewerEntries(plain) : plain;
-        return invalid.isPresent()
-                ? partitions -> new Plan.Done<>(invalid.get())
-                : AlertLog.execution(tenant, command);
+        return invalid.isPresent() ? partitions -> new Plan.Done<>(invalid.get()) : AlertLog.execution(tenant, command);
     }
 }

@@ -34,8 +34,7 @@ final class Evaluation {
 
     private static final int SHORTENED_CHARS_MIN = 20;
 
-    private static final String SAME_LABELS =
-            "vector contains metrics with the same labelset after applying ";
+    private static final String SAME_LABELS = "vector contains metrics with the same labelset after applying ";
 
     private final SampleSource source;
     private final SampleSink sink;
@@ -88,12 +87,8 @@ final class Evaluation {
 
     private void run(RuleGroup group, Rule rule, List<Series> samples) {
         if (group.limit() > 0 && samples.size() > group.limit()) {
-            throw QueryException.execution(
-                    "exceeded limit of %d with %d %s"
-                            .formatted(
-                                    group.limit(),
-                                    samples.size(),
-                                    rule.recording() ? "series" : "alerts"));
+            throw QueryException.execution("exceeded limit of %d with %d %s"
+                    .formatted(group.limit(), samples.size(), rule.recording() ? "series" : "alerts"));
         }
         if (rule.recording()) {
             record(group, rule, samples);
@@ -109,13 +104,11 @@ final class Evaluation {
     }
 
     private List<Series> ask(SampleSource from, String query, long at, SampleBudget budget) {
-        QueryResult answer =
-                budget.run(
-                        () -> {
-                            QueryResult result = new Engine(from).instant(query, at, budget);
-                            budget.takeBytes((long) RESULT_BYTES * result.series().size());
-                            return result;
-                        });
+        QueryResult answer = budget.run(() -> {
+            QueryResult result = new Engine(from).instant(query, at, budget);
+            budget.takeBytes((long) RESULT_BYTES * result.series().size());
+            return result;
+        });
         if (answer.type() != QueryResult.Type.VECTOR && answer.type() != QueryResult.Type.SCALAR) {
             throw QueryException.badData("rule result is not a vector or scalar");
         }
@@ -153,17 +146,16 @@ final class Evaluation {
                 faults.add(SAME_LABELS + "alert labels");
             }
         }
-        long fresh = found.keySet().stream().filter(key -> !board.alerts.containsKey(key)).count();
+        long fresh = found.keySet().stream()
+                .filter(key -> !board.alerts.containsKey(key))
+                .count();
         checkRoom(fresh, board.alertRoom());
         List<Alert> missing = new ArrayList<>();
-        board.alerts.forEach(
-                (key, alert) -> {
-                    if (alert.rule().equals(source)
-                            && alert.state() != State.RESOLVED
-                            && !found.containsKey(key)) {
-                        missing.add(alert);
-                    }
-                });
+        board.alerts.forEach((key, alert) -> {
+            if (alert.rule().equals(source) && alert.state() != State.RESOLVED && !found.containsKey(key)) {
+                missing.add(alert);
+            }
+        });
         withoutGaps(group, rule, missing).forEach(alert -> missing(rule, alert));
         found.values().forEach(alert -> seen(rule, alert));
         show(source);
@@ -174,9 +166,8 @@ final class Evaluation {
         Alert alert = whole;
         while (alert.isTooLong() && !alert.annotations().isEmpty()) {
             Map<String, String> texts = new TreeMap<>(alert.annotations());
-            String longest =
-                    Collections.max(
-                            texts.keySet(), Comparator.comparing(name -> texts.get(name).length()));
+            String longest = Collections.max(
+                    texts.keySet(), Comparator.comparing(name -> texts.get(name).length()));
             String text = texts.remove(longest);
             if (text.length() > SHORTENED_CHARS_MIN) {
                 int end = text.offsetByCodePoints(0, text.codePointCount(0, text.length()) / 2);
@@ -212,9 +203,8 @@ final class Evaluation {
 
     private static void checkRoom(long alerts, int room) {
         if (alerts > room) {
-            throw QueryException.execution(
-                    "a tenant may have %d alerts, and the rule adds %d: aggregate its result"
-                            .formatted(AlertState.ENTRIES_MAX, alerts));
+            throw QueryException.execution("a tenant may have %d alerts, and the rule adds %d: aggregate its result"
+                    .formatted(AlertState.ENTRIES_MAX, alerts));
         }
     }
 
@@ -238,35 +228,22 @@ final class Evaluation {
 
     private Alert begun(RuleGroup group, Rule rule, Series series) {
         Map<String, String> own = series.labels().withoutMetric().asMap();
-        TemplateScope scope =
-                new TemplateScope(
-                        series.labels().asMap(),
-                        series.value(0),
-                        now,
-                        query -> ask(query, now),
-                        board.externalLabels(),
-                        externalUrl);
+        TemplateScope scope = new TemplateScope(
+                series.labels().asMap(),
+                series.value(0),
+                now,
+                query -> ask(query, now),
+                board.externalLabels(),
+                externalUrl);
         Map<String, String> labels = new TreeMap<>(own);
         group.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
         rule.labels().forEach((name, text) -> labels.put(name, Template.expand(text, scope)));
         labels.put("alertname", rule.alert());
         labels.values().removeIf(String::isEmpty);
         Map<String, String> annotations = new TreeMap<>();
-        rule.annotations()
-                .forEach((name, text) -> annotations.put(name, Template.expand(text, scope)));
+        rule.annotations().forEach((name, text) -> annotations.put(name, Template.expand(text, scope)));
         String value = Numbers.text(series.value(0));
-        return new Alert(
-                source(group, rule),
-                labels,
-                annotations,
-                value,
-                State.PENDING,
-                now,
-                0,
-                0,
-                0,
-                false,
-                null);
+        return new Alert(source(group, rule), labels, annotations, value, State.PENDING, now, 0, 0, 0, false, null);
     }
 
     /** Logs a change of state; updates an unchanged alert in memory only. */
@@ -277,9 +254,8 @@ final class Evaluation {
         if (!current.firing() && now - current.activeAt() >= rule.forMillis()) {
             board.note(current.with(State.FIRING, now, 0, 0));
         } else if (before != null && !goesOn) {
-            board.note(
-                    current.with(State.PENDING, before.firedAt(), 0, before.endsAt())
-                            .announced(before.isAnnounced()));
+            board.note(current.with(State.PENDING, before.firedAt(), 0, before.endsAt())
+                    .announced(before.isAnnounced()));
         } else if (goesOn && before.missingSince() == 0) {
             board.alerts.put(current.key(), current);
         } else {

@@ -15,11 +15,10 @@ record InhibitRule(List<Matcher> sources, List<Matcher> targets, List<String> eq
 
     /** Reads an item of {@code inhibit_rules}. */
     static InhibitRule read(Section rule, LongConsumer memory) {
-        InhibitRule read =
-                new InhibitRule(
-                        Conditions.read(rule, "source_", memory).matchers(),
-                        Conditions.read(rule, "target_", memory).matchers(),
-                        rule.texts("equal"));
+        InhibitRule read = new InhibitRule(
+                Conditions.read(rule, "source_", memory).matchers(),
+                Conditions.read(rule, "target_", memory).matchers(),
+                rule.texts("equal"));
         // The name of a rule is only a comment.
         rule.has("name");
         rule.end();

@@ -20,8 +20,7 @@ final class Muting {
      *
      * @param pure those that are not also targets of the rule
      */
-    private record Sources(
-            InhibitRule rule, Map<Labels, SentAlert> all, Map<Labels, SentAlert> pure) {
+    private record Sources(InhibitRule rule, Map<Labels, SentAlert> all, Map<Labels, SentAlert> pure) {
 
         /** Alerts on both sides of a rule do not inhibit themselves or each other. */
         SentAlert of(Labels target) {

@@ -56,8 +56,7 @@ record NotifiedGroup(
 
     /** A group that begins at {@code now}. */
     static NotifiedGroup begun(String route, Map<String, String> labels, long now) {
-        return new NotifiedGroup(
-                route, labels, List.of(), 0, 0, null, new Timer(now, 0, true, false), 0);
+        return new NotifiedGroup(route, labels, List.of(), 0, 0, null, new Timer(now, 0, true, false), 0);
     }
 
     static String key(String route, Map<String, String> labels) {
@@ -69,9 +68,7 @@ record NotifiedGroup(
     }
 
     Told told(boolean sendsResolved) {
-        return sendsResolved || withoutResolved == null
-                ? new Told(firing, lastAt)
-                : withoutResolved;
+        return sendsResolved || withoutResolved == null ? new Told(firing, lastAt) : withoutResolved;
     }
 
     NotifiedGroup dueAt(long time) {
@@ -126,8 +123,7 @@ record NotifiedGroup(
         List<String> own = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (int i = 0; i < pages; i++) {
-            for (String key :
-                    Json.read(entries.getOrDefault(key() + "/" + i, "[]"), String[].class)) {
+            for (String key : Json.read(entries.getOrDefault(key() + "/" + i, "[]"), String[].class)) {
                 (key.startsWith(MARK) ? others : own).add(key.replace(MARK, ""));
             }
         }

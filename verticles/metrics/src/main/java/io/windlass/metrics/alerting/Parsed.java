@@ -20,20 +20,18 @@ final class Parsed {
      * @param reader gives nothing for a source that is to be left out
      */
     @SuppressWarnings("unchecked")
-    <S, T> Map<String, T> all(
-            String slot, Map<String, S> sources, BiFunction<String, S, Optional<T>> reader) {
+    <S, T> Map<String, T> all(String slot, Map<String, S> sources, BiFunction<String, S, Optional<T>> reader) {
         Map<String, Result> before = slots.getOrDefault(slot, Map.of());
         Map<String, Result> after = new HashMap<>();
         Map<String, T> values = new TreeMap<>();
-        sources.forEach(
-                (name, source) -> {
-                    Result result = before.get(name);
-                    if (result == null || !result.source().equals(source)) {
-                        result = new Result(source, reader.apply(name, source));
-                    }
-                    after.put(name, result);
-                    result.value().ifPresent(value -> values.put(name, (T) value));
-                });
+        sources.forEach((name, source) -> {
+            Result result = before.get(name);
+            if (result == null || !result.source().equals(source)) {
+                result = new Result(source, reader.apply(name, source));
+            }
+            after.put(name, result);
+            result.value().ifPresent(value -> values.put(name, (T) value));
+        });
         slots.put(slot, after);
         return values;
     }

@@ -34,16 +34,13 @@ public final class PartsApi {
 
     /** Puts a route; its receiver has to be there, or its alerts would go nowhere. */
     public AlertResponse putRoute(AlertRequest query) {
-        return put(
-                query,
-                Kind.ROUTE,
-                text -> {
-                    AlertRoute route = AlertRoute.parse(text);
-                    if (!of(query, Kind.RECEIVER).containsKey(route.receiver())) {
-                        throw AlertingException.invalid("there is no receiver " + route.receiver());
-                    }
-                    return route;
-                });
+        return put(query, Kind.ROUTE, text -> {
+            AlertRoute route = AlertRoute.parse(text);
+            if (!of(query, Kind.RECEIVER).containsKey(route.receiver())) {
+                throw AlertingException.invalid("there is no receiver " + route.receiver());
+            }
+            return route;
+        });
     }
 
     /** The body of a request that puts a part. */
@@ -71,17 +68,14 @@ public final class PartsApi {
 
     static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw AlertingException.invalid(
-                    "the name must have 1 to 64 letters, digits, dots, hyphens or underscores");
+            throw AlertingException.invalid("the name must have 1 to 64 letters, digits, dots, hyphens or underscores");
         }
     }
 
     static void checkSize(String text) {
         if (text.length() > Entry.TEXT_CHARS_MAX) {
             throw AlertingException.invalid(
-                    "the definition has more than "
-                            + Entry.TEXT_CHARS_MAX
-                            + " characters: split it");
+                    "the definition has more than " + Entry.TEXT_CHARS_MAX + " characters: split it");
         }
     }
 
@@ -92,9 +86,7 @@ public final class PartsApi {
     /** A part with its name first. Passwords are never told. */
     private static JsonNode withName(String name, String text) {
         ObjectNode node = Json.MAPPER.createObjectNode().put("name", name);
-        Json.tree(Urls.masked(text))
-                .properties()
-                .forEach(one -> node.set(one.getKey(), one.getValue()));
+        Json.tree(Urls.masked(text)).properties().forEach(one -> node.set(one.getKey(), one.getValue()));
         return node;
     }
 
@@ -128,15 +120,13 @@ public final class PartsApi {
 
     private AlertResponse all(AlertRequest query, Kind kind, String member) {
         Map<String, String> texts = of(query, kind);
-        return AlertResponse.ok(
-                query.page(texts.keySet()).body(member, name -> withName(name, texts.get(name))));
+        return AlertResponse.ok(query.page(texts.keySet()).body(member, name -> withName(name, texts.get(name))));
     }
 
     public AlertResponse removeReceiver(AlertRequest query) {
         for (String text : of(query, Kind.ROUTE).values()) {
             if (AlertRoute.parse(text).receiver().equals(query.name())) {
-                throw AlertingException.invalid(
-                        "a route uses this receiver: delete the route first");
+                throw AlertingException.invalid("a route uses this receiver: delete the route first");
             }
         }
         return remove(query, Kind.RECEIVER);
@@ -158,11 +148,7 @@ public final class PartsApi {
         if (!of(query, kind).containsKey(query.name())) {
             throw AlertingException.unknown("there is no " + kind.word() + " " + query.name());
         }
-        entries.edit(
-                query.tenant(),
-                query.version(),
-                List.of(new Change(kind, query.name(), "")),
-                false);
+        entries.edit(query.tenant(), query.version(), List.of(new Change(kind, query.name(), "")), false);
         return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
     }
 
@@ -190,8 +176,7 @@ public final class PartsApi {
 
     /** Shows the groups under a name, as they were put. */
     public AlertResponse rules(AlertRequest query) {
-        List<JsonNode> groups =
-                groups(StoredRules.groups(of(query, Kind.RULES)), Set.of(query.name()));
+        List<JsonNode> groups = groups(StoredRules.groups(of(query, Kind.RULES)), Set.of(query.name()));
         if (groups.isEmpty()) {
             throw AlertingException.unknown("there are no rules with this name");
         }
@@ -201,7 +186,8 @@ public final class PartsApi {
     /** Lists a page of rule files: their groups, and their names. */
     public AlertResponse ruleFiles(AlertRequest query) {
         Map<String, String> texts = StoredRules.groups(of(query, Kind.RULES));
-        NamedPage page = query.page(texts.keySet().stream().map(AlertState::file).toList());
+        NamedPage page =
+                query.page(texts.keySet().stream().map(AlertState::file).toList());
         Map<String, Object> body = page.body("groups", groups(texts, Set.copyOf(page.names())));
         body.put("files", page.names());
         return AlertResponse.ok(body);
@@ -215,8 +201,7 @@ public final class PartsApi {
     }
 
     public AlertResponse removeRules(AlertRequest query) {
-        List<List<Change>> commands =
-                StoredRules.replace(of(query, Kind.RULES), query.name(), Map.of());
+        List<List<Change>> commands = StoredRules.replace(of(query, Kind.RULES), query.name(), Map.of());
         if (commands.isEmpty()) {
             throw AlertingException.unknown("there are no rules with this name");
         }

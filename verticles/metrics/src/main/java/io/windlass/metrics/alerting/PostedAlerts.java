@@ -32,8 +32,7 @@ final class PostedAlerts {
         } catch (JsonProcessingException malformed) {
             throw AlertingException.invalid("the body is not JSON");
         }
-        throw AlertingException.invalid(
-                "the body must be a list of at most " + AlertState.ENTRIES_MAX + " alerts");
+        throw AlertingException.invalid("the body must be a list of at most " + AlertState.ENTRIES_MAX + " alerts");
     }
 
     /** Notes the valid alerts on the board, and returns the reason for each of the others. */
@@ -59,22 +58,20 @@ final class PostedAlerts {
             return;
         }
         if (before == null && board.alertRoom() == 0) {
-            throw AlertingException.invalid(
-                    "a tenant may have " + AlertState.ENTRIES_MAX + " alerts");
+            throw AlertingException.invalid("a tenant may have " + AlertState.ENTRIES_MAX + " alerts");
         }
-        board.note(
-                new Alert(
-                        "",
-                        alert.labels(),
-                        alert.annotations(),
-                        "",
-                        alert.endsAt() <= now ? State.RESOLVED : State.FIRING,
-                        goesOn ? Math.min(before.activeAt(), alert.activeAt()) : alert.activeAt(),
-                        goesOn ? before.firedAt() : now,
-                        0,
-                        alert.endsAt(),
-                        before != null && before.isAnnounced(),
-                        alert.generatorUrl()));
+        board.note(new Alert(
+                "",
+                alert.labels(),
+                alert.annotations(),
+                "",
+                alert.endsAt() <= now ? State.RESOLVED : State.FIRING,
+                goesOn ? Math.min(before.activeAt(), alert.activeAt()) : alert.activeAt(),
+                goesOn ? before.firedAt() : now,
+                0,
+                alert.endsAt(),
+                before != null && before.isAnnounced(),
+                alert.generatorUrl()));
     }
 
     private static Alert alert(JsonNode one, long now, long resolveMillis) {
@@ -93,22 +90,8 @@ final class PostedAlerts {
         Map<String, String> annotations = Json.texts(one.path("annotations"));
         long activeAt = Math.min(startsAt, endsAt);
         Function<String, Alert> linked =
-                url ->
-                        new Alert(
-                                "",
-                                labels,
-                                annotations,
-                                "",
-                                State.FIRING,
-                                activeAt,
-                                now,
-                                0,
-                                endsAt,
-                                false,
-                                url);
+                url -> new Alert("", labels, annotations, "", State.FIRING, activeAt, now, 0, endsAt, false, url);
         // The link holds the whole query of a rule; the alert matters more.
-        return link.isEmpty() || linked.apply(link).isTooLong()
-                ? linked.apply(null)
-                : linked.apply(link);
+        return link.isEmpty() || linked.apply(link).isTooLong() ? linked.apply(null) : linked.apply(link);
     }
 }

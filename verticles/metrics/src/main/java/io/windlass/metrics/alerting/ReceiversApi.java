@@ -55,8 +55,7 @@ public final class ReceiversApi {
                 .config
                 .filter(file -> file.receivers().containsKey(query.name()))
                 .isPresent()) {
-            throw AlertingException.invalid(
-                    "the alertmanager.yml has a receiver of this name: choose another one");
+            throw AlertingException.invalid("the alertmanager.yml has a receiver of this name: choose another one");
         }
         Change change = new Change(Kind.RECEIVER, query.name(), text);
         entries.edit(query.tenant(), query.version(), List.of(change), Receivers.hasConfigs(body));
@@ -76,17 +75,13 @@ public final class ReceiversApi {
         }
         if (query.tenant() != Principal.OWNER && !section.fileMembers().isEmpty()) {
             throw AlertingException.invalid(
-                    section.fileMembers().get(0)
-                            + ": only tenant 0 may name files: give the value");
+                    section.fileMembers().get(0) + ": only tenant 0 may name files: give the value");
         }
         return section.warnings();
     }
 
     private static ObjectNode shown(String name, String text) {
-        return Json.MAPPER
-                .createObjectNode()
-                .put("name", name)
-                .setAll((ObjectNode) Receivers.masked(Json.tree(text)));
+        return Json.MAPPER.createObjectNode().put("name", name).setAll((ObjectNode) Receivers.masked(Json.tree(text)));
     }
 
     public AlertResponse get(AlertRequest query) {
@@ -99,8 +94,7 @@ public final class ReceiversApi {
 
     public AlertResponse list(AlertRequest query) {
         Map<String, String> texts = of(query, Kind.RECEIVER);
-        return AlertResponse.ok(
-                query.page(texts.keySet()).body("receivers", name -> shown(name, texts.get(name))));
+        return AlertResponse.ok(query.page(texts.keySet()).body("receivers", name -> shown(name, texts.get(name))));
     }
 
     /** Sends a test message to each address of a receiver, and reports the results. */
@@ -119,15 +113,10 @@ public final class ReceiversApi {
         List<CompletableFuture<Trial>> trials = new ArrayList<>();
         for (Notification message : messages.values()) {
             if (message.way() != Notification.Way.PART) {
-                trials.add(
-                        trial(
-                                message.way().word(),
-                                message.to(),
-                                done ->
-                                        rounds.courier()
-                                                .send(
-                                                        tenant, message, messages, receiver, now,
-                                                        done)));
+                trials.add(trial(
+                        message.way().word(),
+                        message.to(),
+                        done -> rounds.courier().send(tenant, message, messages, receiver, now, done)));
             }
         }
         if (receiver.alertmanager() != null) {
@@ -155,19 +144,14 @@ public final class ReceiversApi {
     private CompletableFuture<Trial> handOver(int tenant, String url, AlertGroup group) {
         long now = group.now();
         var call = AlertmanagerClient.call(tenant, url, group.alerts(), now);
-        return trial(
-                "alertmanager",
-                url,
-                done -> rounds.outside().send(call, result -> done.accept(Sent.of(result))));
+        return trial("alertmanager", url, done -> rounds.outside().send(call, result -> done.accept(Sent.of(result))));
     }
 
-    private static CompletableFuture<Trial> trial(
-            String way, String to, Consumer<Consumer<Sent>> send) {
+    private static CompletableFuture<Trial> trial(String way, String to, Consumer<Consumer<Sent>> send) {
         CompletableFuture<Sent> answer = new CompletableFuture<>();
         send.accept(answer::complete);
         return answer.completeOnTimeout(Sent.failed("no answer"), TEST_SECONDS, TimeUnit.SECONDS)
-                .thenApply(
-                        sent -> new Trial(way, Urls.masked(to), sent.isDelivered(), sent.words()));
+                .thenApply(sent -> new Trial(way, Urls.masked(to), sent.isDelivered(), sent.words()));
     }
 
     public AlertResponse putTemplate(AlertRequest query) {
@@ -180,8 +164,7 @@ public final class ReceiversApi {
         TemplateFiles.check(query.body());
         Map<String, String> files = templateFiles(query);
         if (files.size() >= TEMPLATE_FILES_MAX && !files.containsKey(query.name())) {
-            throw AlertingException.invalid(
-                    "there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
+            throw AlertingException.invalid("there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
         }
         Change change = new Change(Kind.TEMPLATE, query.name(), stored);
         entries.edit(query.tenant(), query.version(), List.of(change), false);
@@ -195,7 +178,8 @@ public final class ReceiversApi {
     /** An entry has no line breaks, so it holds a template file in JSON. */
     static Map<String, String> templateFiles(Map<String, String> entries) {
         Map<String, String> files = new TreeMap<>();
-        entries.forEach((name, text) -> files.put(name, Json.tree(text).path("text").asText()));
+        entries.forEach(
+                (name, text) -> files.put(name, Json.tree(text).path("text").asText()));
         return files;
     }
 
@@ -205,8 +189,7 @@ public final class ReceiversApi {
     public AlertResponse templates(AlertRequest query) {
         Map<String, String> texts = templateFiles(query);
         return AlertResponse.ok(
-                query.page(texts.keySet())
-                        .body("templates", name -> new TemplateFile(name, texts.get(name))));
+                query.page(texts.keySet()).body("templates", name -> new TemplateFile(name, texts.get(name))));
     }
 
     public AlertResponse template(AlertRequest query) {

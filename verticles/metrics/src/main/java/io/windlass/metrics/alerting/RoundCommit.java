@@ -49,10 +49,9 @@ final class RoundCommit {
             List<Change> some = Entries.command(left);
             Optional<Long> version = entries.change(tenant, Optional.of(base.version()), some);
             if (version.isPresent()) {
-                List<Shown> logged =
-                        some.stream()
-                                .map(one -> new Shown(0, one.kind(), one.name(), one.text()))
-                                .toList();
+                List<Shown> logged = some.stream()
+                        .map(one -> new Shown(0, one.kind(), one.name(), one.text()))
+                        .toList();
                 base = base.with(new Page(version.get(), logged));
                 left = left.subList(some.size(), left.size());
                 return true;
@@ -88,6 +87,8 @@ final class RoundCommit {
 
     /** An alert that its sender has just posted again stays as it was posted. */
     private static boolean isPosted(Kind kind, String text) {
-        return kind == Kind.ALERT && text != null && !Json.read(text, Alert.class).isOfRule();
+        return kind == Kind.ALERT
+                && text != null
+                && !Json.read(text, Alert.class).isOfRule();
     }
 }

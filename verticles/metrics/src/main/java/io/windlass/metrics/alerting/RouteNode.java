@@ -84,8 +84,7 @@ record RouteNode(
 
     /** The key by which receivers know a group. */
     String groupKey(NotifiedGroup group) {
-        return key.map(path -> path + ":" + Labels.of(group.labels()))
-                .orElseGet(() -> id + ":" + group.key());
+        return key.map(path -> path + ":" + Labels.of(group.labels())).orElseGet(() -> id + ":" + group.key());
     }
 
     /** The number of routes from this one down. */

@@ -16,8 +16,7 @@ final class RouteReader {
     private static final int ROUTES_MAX = 2_000;
     private static final int KEY_CHARS_MAX = 10_000;
     private static final long YEAR_MILLIS = 365 * 86_400_000L;
-    private static final Policy DEFAULTS =
-            new Policy("", List.of(), 30_000, 300_000, 14_400_000, false);
+    private static final Policy DEFAULTS = new Policy("", List.of(), 30_000, 300_000, 14_400_000, false);
 
     private final Set<String> receivers;
     private final Map<String, List<TimeInterval>> intervals;
@@ -28,21 +27,14 @@ final class RouteReader {
 
     private int count;
 
-    RouteReader(
-            Set<String> receivers, Map<String, List<TimeInterval>> intervals, LongConsumer memory) {
+    RouteReader(Set<String> receivers, Map<String, List<TimeInterval>> intervals, LongConsumer memory) {
         this.receivers = receivers;
         this.intervals = intervals;
         this.memory = memory;
     }
 
     RouteNode root(Section route) {
-        for (String member :
-                List.of(
-                        "match",
-                        "match_re",
-                        "matchers",
-                        "mute_time_intervals",
-                        "active_time_intervals")) {
+        for (String member : List.of("match", "match_re", "matchers", "mute_time_intervals", "active_time_intervals")) {
             if (route.has(member)) {
                 throw route.invalid(member, "the root takes every alert: move this to a child");
             }
@@ -60,32 +52,27 @@ final class RouteReader {
             throw route.invalid("receiver", "a file may have " + ROUTES_MAX + " routes");
         }
         if (key.length() > KEY_CHARS_MAX) {
-            throw route.invalid(
-                    "matchers",
-                    "with those of its parents they may have " + KEY_CHARS_MAX + " characters");
+            throw route.invalid("matchers", "with those of its parents they may have " + KEY_CHARS_MAX + " characters");
         }
         Policy policy = policy(route, inherited);
         String name = Alert.digest(key + "\n" + policy.receiver());
-        RouteNode node =
-                new RouteNode(
-                        name + "#" + twins.merge(name, 1, Integer::sum),
-                        Optional.of(key),
-                        conditions.matchers(),
-                        policy,
-                        new RouteNode.Schedule(
-                                intervals(route, "mute_time_intervals"),
-                                intervals(route, "active_time_intervals")),
-                        route.flag("continue", false),
-                        route.sections("routes").stream()
-                                .map(child -> route(child, key + "/", policy))
-                                .toList());
+        RouteNode node = new RouteNode(
+                name + "#" + twins.merge(name, 1, Integer::sum),
+                Optional.of(key),
+                conditions.matchers(),
+                policy,
+                new RouteNode.Schedule(
+                        intervals(route, "mute_time_intervals"), intervals(route, "active_time_intervals")),
+                route.flag("continue", false),
+                route.sections("routes").stream()
+                        .map(child -> route(child, key + "/", policy))
+                        .toList());
         route.end();
         return node;
     }
 
     private Policy policy(Section route, Policy inherited) {
-        String receiver =
-                route.text("receiver").filter(name -> !name.isEmpty()).orElse(inherited.receiver());
+        String receiver = route.text("receiver").filter(name -> !name.isEmpty()).orElse(inherited.receiver());
         if (!receivers.contains(receiver)) {
             throw route.invalid("receiver", "it has to name one of the receivers of this file");
         }
@@ -93,14 +80,13 @@ final class RouteReader {
         if (groupBy.contains(RouteNode.ALL_LABELS) && groupBy.size() > 1) {
             throw route.invalid("group_by", "'...' stands for all labels: name no others");
         }
-        Policy policy =
-                new Policy(
-                        receiver,
-                        route.node().hasNonNull("group_by") ? groupBy : inherited.groupBy(),
-                        duration(route, "group_wait", 0, inherited.waitMillis()),
-                        duration(route, "group_interval", 1, inherited.intervalMillis()),
-                        duration(route, "repeat_interval", 1, inherited.repeatMillis()),
-                        false);
+        Policy policy = new Policy(
+                receiver,
+                route.node().hasNonNull("group_by") ? groupBy : inherited.groupBy(),
+                duration(route, "group_wait", 0, inherited.waitMillis()),
+                duration(route, "group_interval", 1, inherited.intervalMillis()),
+                duration(route, "repeat_interval", 1, inherited.repeatMillis()),
+                false);
         if (policy.repeatMillis() < policy.intervalMillis()
                 && (route.has("repeat_interval") || route.has("group_interval"))) {
             route.warn(

@@ -52,8 +52,7 @@ final class RuleFile {
         Set<String> names = new HashSet<>();
         for (RuleGroup group : groups) {
             if (!names.add(group.name())) {
-                throw AlertingException.invalid(
-                        "groupname: \"" + group.name() + "\" is repeated in the same file");
+                throw AlertingException.invalid("groupname: \"" + group.name() + "\" is repeated in the same file");
             }
         }
         return groups;
@@ -135,13 +134,11 @@ final class RuleFile {
         String alert = node.path("alert").asText("");
         String recorded = node.path("record").asText("");
         String expression = node.path("expr").asText("");
-        node.fieldNames()
-                .forEachRemaining(
-                        member -> {
-                            if (!RULE_MEMBERS.contains(member)) {
-                                throw refused(place, "field " + member + " not found in a rule");
-                            }
-                        });
+        node.fieldNames().forEachRemaining(member -> {
+            if (!RULE_MEMBERS.contains(member)) {
+                throw refused(place, "field " + member + " not found in a rule");
+            }
+        });
         if (alert.isEmpty() == recorded.isEmpty()) {
             throw refused(place, "one of 'record' or 'alert' must be set");
         }

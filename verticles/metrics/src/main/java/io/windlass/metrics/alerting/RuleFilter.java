@@ -36,8 +36,7 @@ final class RuleFilter {
         Labels labels = Labels.of(rule.labels());
         return (type.isEmpty() || type.equals("record") == rule.recording())
                 && isListed("rule_name[]", rule.title())
-                && (selectors.isEmpty()
-                        || selectors.stream().anyMatch(one -> Matchers.match(one, labels)));
+                && (selectors.isEmpty() || selectors.stream().anyMatch(one -> Matchers.match(one, labels)));
     }
 
     boolean showsAlerts() {

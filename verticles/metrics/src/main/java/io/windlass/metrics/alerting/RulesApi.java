@@ -23,14 +23,13 @@ public final class RulesApi {
     /** Answers {@code GET /api/v1/alerts}. */
     public AlertResponse alerts(AlertRequest query) {
         AlertState board = new AlertState(rounds.entries().load(query.tenant()));
-        return AlertResponse.success(
-                Map.of(
-                        "alerts",
-                        board.alerts.values().stream()
-                                .filter(alert -> !alert.rule().isEmpty())
-                                .filter(alert -> alert.state() != State.RESOLVED)
-                                .map(RulesApi::shown)
-                                .toList()));
+        return AlertResponse.success(Map.of(
+                "alerts",
+                board.alerts.values().stream()
+                        .filter(alert -> !alert.rule().isEmpty())
+                        .filter(alert -> alert.state() != State.RESOLVED)
+                        .map(RulesApi::shown)
+                        .toList()));
     }
 
     private static Map<String, Object> shown(Alert alert) {
@@ -48,10 +47,9 @@ public final class RulesApi {
         RuleFilter filter = new RuleFilter(query);
         AlertState board = new AlertState(rounds.entries().load(query.tenant()));
         Map<String, AlertRounds.Health> health = rounds.health(query.tenant());
-        Map<String, List<Alert>> active =
-                board.alerts.values().stream()
-                        .filter(alert -> alert.state() != State.RESOLVED)
-                        .collect(Collectors.groupingBy(Alert::rule));
+        Map<String, List<Alert>> active = board.alerts.values().stream()
+                .filter(alert -> alert.state() != State.RESOLVED)
+                .collect(Collectors.groupingBy(Alert::rule));
         List<Map<String, Object>> groups = new ArrayList<>();
         for (RuleGroup group : board.rules.values()) {
             List<Map<String, Object>> rules = new ArrayList<>();
@@ -61,8 +59,7 @@ public final class RulesApi {
                 AlertRounds.Health last = health.get(group.key() + "/" + i);
                 seconds += last == null ? 0 : last.seconds();
                 if (filter.passes(group) && filter.passes(rule)) {
-                    List<Alert> alerts =
-                            active.getOrDefault(Evaluation.source(group, rule), List.of());
+                    List<Alert> alerts = active.getOrDefault(Evaluation.source(group, rule), List.of());
                     rules.add(rule(rule, alerts, last, filter.showsAlerts()));
                 }
             }
@@ -73,8 +70,7 @@ public final class RulesApi {
         return AlertResponse.success(Map.of("groups", groups));
     }
 
-    private static Map<String, Object> group(
-            RuleGroup group, List<Map<String, Object>> rules, double seconds) {
+    private static Map<String, Object> group(RuleGroup group, List<Map<String, Object>> rules, double seconds) {
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("name", group.name());
         shown.put("file", group.file());
@@ -96,8 +92,7 @@ public final class RulesApi {
             shown.put("keepFiringFor", rule.keepMillis() / 1000.0);
             shown.put("annotations", rule.annotations());
             shown.put(
-                    "alerts",
-                    showsAlerts ? alerts.stream().map(RulesApi::shown).toList() : List.of());
+                    "alerts", showsAlerts ? alerts.stream().map(RulesApi::shown).toList() : List.of());
         }
         shown.put("name", rule.title());
         shown.put("query", rule.expr());
@@ -108,9 +103,7 @@ public final class RulesApi {
             shown.put("lastError", last.error());
         }
         shown.put("evaluationTime", last == null ? 0 : last.seconds());
-        shown.put(
-                "lastEvaluation",
-                last == null ? "0001-01-01T00:00:00Z" : Silence.time(last.atMillis()));
+        shown.put("lastEvaluation", last == null ? "0001-01-01T00:00:00Z" : Silence.time(last.atMillis()));
         shown.put("type", rule.recording() ? "recording" : "alerting");
         return shown;
     }
@@ -129,8 +122,7 @@ public final class RulesApi {
             throw AlertingException.invalid("from must be a time in the past, and before to");
         }
         try {
-            return AlertResponse.ok(
-                    new Backtest(rounds.samples(), query.tenant(), rule).run(from, to));
+            return AlertResponse.ok(new Backtest(rounds.samples(), query.tenant(), rule).run(from, to));
         } catch (QueryException trouble) {
             throw trouble.kind() == QueryException.Kind.UNAVAILABLE
                     ? AlertingException.unavailable(trouble.getMessage())

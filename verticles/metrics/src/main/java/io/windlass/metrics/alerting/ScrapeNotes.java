@@ -58,11 +58,10 @@ public final class ScrapeNotes {
      */
     public void put(int tenant, Optional<Long> version, String name, String text, boolean isShort) {
         if (text.length() > Entry.TEXT_CHARS_MAX) {
-            throw AlertingException.invalid(
-                    "the scrape job has more than "
-                            + Entry.TEXT_CHARS_MAX
-                            + " characters: name the targets in a file, split it, or upload it in a"
-                            + " prometheus.yml");
+            throw AlertingException.invalid("the scrape job has more than "
+                    + Entry.TEXT_CHARS_MAX
+                    + " characters: name the targets in a file, split it, or upload it in a"
+                    + " prometheus.yml");
         }
         Change plain = new Change(Kind.SCRAPE, name, isShort ? text : "");
         if (isShort && !entries.load(tenant).of(Kind.SCRAPE_CONFIG).containsKey(name)) {

@@ -31,30 +31,25 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
         }
         Map<String, String> encoded = new HashMap<>();
         Map<Labels, SentAlert> all = new LinkedHashMap<>();
-        board.alerts.forEach(
-                (key, alert) -> {
-                    if (alert.state() == State.PENDING && alert.firedAt() == 0) {
-                        return;
-                    }
-                    Map<String, String> labels = new HashMap<>(alert.labels());
-                    String link = alert.generatorUrl() == null ? "" : alert.generatorUrl();
-                    if (alert.isOfRule()) {
-                        board.externalLabels().forEach(labels::putIfAbsent);
-                        link =
-                                encoded.computeIfAbsent(
-                                        links.getOrDefault(alert.rule(), "ALERTS"),
-                                        query -> link(externalUrl, query));
-                    }
-                    SentAlert sent = new SentAlert(key, alert, Labels.of(labels), link);
-                    all.merge(sent.labels, sent, (one, other) -> one.firing() ? one : other);
-                });
+        board.alerts.forEach((key, alert) -> {
+            if (alert.state() == State.PENDING && alert.firedAt() == 0) {
+                return;
+            }
+            Map<String, String> labels = new HashMap<>(alert.labels());
+            String link = alert.generatorUrl() == null ? "" : alert.generatorUrl();
+            if (alert.isOfRule()) {
+                board.externalLabels().forEach(labels::putIfAbsent);
+                link = encoded.computeIfAbsent(
+                        links.getOrDefault(alert.rule(), "ALERTS"), query -> link(externalUrl, query));
+            }
+            SentAlert sent = new SentAlert(key, alert, Labels.of(labels), link);
+            all.merge(sent.labels, sent, (one, other) -> one.firing() ? one : other);
+        });
         return List.copyOf(all.values());
     }
 
     private static String link(String externalUrl, String query) {
-        return externalUrl
-                + "/console/metrics?expr="
-                + URLEncoder.encode(query, StandardCharsets.UTF_8);
+        return externalUrl + "/console/metrics?expr=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
     }
 
     boolean firing() {
@@ -72,12 +67,6 @@ record SentAlert(String key, Alert alert, Labels labels, String generatorUrl) {
 
     GroupedAlert grouped() {
         return new GroupedAlert(
-                labels.asMap(),
-                alert.annotations(),
-                firing(),
-                startsAt(),
-                alert.endsAt(),
-                generatorUrl,
-                alert.value());
+                labels.asMap(), alert.annotations(), firing(), startsAt(), alert.endsAt(), generatorUrl, alert.value());
     }
 }

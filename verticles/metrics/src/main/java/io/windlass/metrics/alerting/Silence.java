@@ -53,18 +53,13 @@ record Silence(
      */
     static Silence parse(String text, String newId, long now) {
         Silence wish = Json.read(text, Silence.class);
-        boolean has =
-                wish.matchers != null && !wish.matchers.isEmpty() && wish.matchers.size() <= 100;
-        if (!has
-                || wish.matchers.stream()
-                        .anyMatch(m -> m == null || m.name == null || m.value == null)) {
+        boolean has = wish.matchers != null && !wish.matchers.isEmpty() && wish.matchers.size() <= 100;
+        if (!has || wish.matchers.stream().anyMatch(m -> m == null || m.name == null || m.value == null)) {
             throw AlertingException.invalid("a silence needs matchers with name and value");
         }
         try {
-            if (wish.conditions(Matchers.limit()).stream()
-                    .allMatch(matcher -> matcher.matches(""))) {
-                throw AlertingException.invalid(
-                        "at least one matcher must not match the empty string");
+            if (wish.conditions(Matchers.limit()).stream().allMatch(matcher -> matcher.matches(""))) {
+                throw AlertingException.invalid("at least one matcher must not match the empty string");
             }
         } catch (QueryException malformed) {
             throw AlertingException.invalid(malformed.getMessage());
@@ -75,8 +70,7 @@ record Silence(
             throw AlertingException.invalid("end time must be in the future and after the start");
         }
         if (cut(wish.createdBy).isBlank() || cut(wish.comment).isBlank()) {
-            throw AlertingException.invalid(
-                    "a silence needs an owner in createdBy and a reason in comment");
+            throw AlertingException.invalid("a silence needs an owner in createdBy and a reason in comment");
         }
         boolean isNew = wish.id == null || wish.id.isEmpty();
         return new Silence(
@@ -103,8 +97,7 @@ record Silence(
 
     /** A copy that expires at {@code now}. */
     Silence ended(long now) {
-        return new Silence(
-                id, matchers, startsAt, time(Math.min(now, end())), time(now), createdBy, comment);
+        return new Silence(id, matchers, startsAt, time(Math.min(now, end())), time(now), createdBy, comment);
     }
 
     long end() {
@@ -123,8 +116,7 @@ record Silence(
         try {
             return OffsetDateTime.parse(time == null ? "" : time).toInstant().toEpochMilli();
         } catch (DateTimeException | ArithmeticException malformed) {
-            throw AlertingException.invalid(
-                    "\"" + time + "\" is not a time such as 2027-01-01T09:00:00Z");
+            throw AlertingException.invalid("\"" + time + "\" is not a time such as 2027-01-01T09:00:00Z");
         }
     }
 

@@ -26,9 +26,7 @@ final class SnapshotReader {
     /** The newest entries. Only what has changed since the last call is read. */
     Snapshot load(int tenant) {
         Optional<Snapshot> read =
-                Optional.ofNullable(known.get(tenant))
-                        .map(SoftReference::get)
-                        .flatMap(last -> caughtUp(tenant, last));
+                Optional.ofNullable(known.get(tenant)).map(SoftReference::get).flatMap(last -> caughtUp(tenant, last));
         for (int i = 0; read.isEmpty() && i < READS_MAX; i++) {
             read = read(tenant);
         }
@@ -55,8 +53,7 @@ final class SnapshotReader {
     private Optional<Snapshot> caughtUp(int tenant, Snapshot last) {
         List<Optional<AlertsQuestion.Page>> found = new ArrayList<>();
         // A node of format 2 does not know this lookup; the pages tell any other trouble.
-        Answer answer =
-                log.answer(AlertLog.query(tenant, new ReadChanges(tenant, last.version()), found));
+        Answer answer = log.answer(AlertLog.query(tenant, new ReadChanges(tenant, last.version()), found));
         return answer instanceof Answer.Accepted ? found.get(0).map(last::with) : Optional.empty();
     }
 

@@ -55,8 +55,7 @@ final class StoredRules {
      * @param groups the new texts by {@link RuleGroup#key}; none to remove the file
      * @throws AlertingException if a group or its name is too long
      */
-    static List<List<Change>> replace(
-            Map<String, String> entries, String file, Map<String, String> groups) {
+    static List<List<Change>> replace(Map<String, String> entries, String file, Map<String, String> groups) {
         Map<String, Map<String, Change>> byGroup = new LinkedHashMap<>();
         for (String name : entries.keySet()) {
             if (AlertState.file(groupKey(name)).equals(file)) {
@@ -64,13 +63,10 @@ final class StoredRules {
                         .put(name, new Change(Kind.RULES, name, ""));
             }
         }
-        groups.forEach(
-                (key, text) ->
-                        split(key, text, byGroup.computeIfAbsent(key, first -> new TreeMap<>())));
+        groups.forEach((key, text) -> split(key, text, byGroup.computeIfAbsent(key, first -> new TreeMap<>())));
         List<List<Change>> commands = new ArrayList<>();
         for (Map<String, Change> group : byGroup.values()) {
-            if (commands.isEmpty()
-                    || commands.get(commands.size() - 1).size() + group.size() > Entries.AT_ONCE) {
+            if (commands.isEmpty() || commands.get(commands.size() - 1).size() + group.size() > Entries.AT_ONCE) {
                 commands.add(new ArrayList<>());
             }
             commands.get(commands.size() - 1).addAll(group.values());

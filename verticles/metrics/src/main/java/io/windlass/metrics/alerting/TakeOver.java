@@ -14,12 +14,11 @@ record TakeOver(long at, Map<String, Long> ends) {
 
     static TakeOver of(AlertState board, long now) {
         Map<String, Long> ends = new HashMap<>();
-        board.alerts.forEach(
-                (key, alert) -> {
-                    if (!alert.isOfRule() && alert.firedAt() < now - FIRST_ROUND_MILLIS) {
-                        ends.put(key, alert.endsAt());
-                    }
-                });
+        board.alerts.forEach((key, alert) -> {
+            if (!alert.isOfRule() && alert.firedAt() < now - FIRST_ROUND_MILLIS) {
+                ends.put(key, alert.endsAt());
+            }
+        });
         return new TakeOver(now, ends);
     }
 

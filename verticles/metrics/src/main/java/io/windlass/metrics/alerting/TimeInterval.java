@@ -21,11 +21,8 @@ record TimeInterval(
 
     private static final List<String> WEEKDAYS =
             List.of("sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday");
-    private static final List<String> MONTHS =
-            List.of(
-                    ("january february march april may june july august september october"
-                                    + " november december")
-                            .split(" "));
+    private static final List<String> MONTHS = List.of(
+            ("january february march april may june july august september october" + " november december").split(" "));
     private static final int SHORTEST_MONTH = 28;
 
     /** Both ends are included. */
@@ -48,16 +45,16 @@ record TimeInterval(
     }
 
     static TimeInterval read(Section section) {
-        TimeInterval interval =
-                new TimeInterval(
-                        section.sections("times").stream().map(TimeInterval::times).toList(),
-                        ranges(section, Unit.WEEKDAYS),
-                        ranges(section, Unit.DAYS),
-                        ranges(section, Unit.MONTHS),
-                        ranges(section, Unit.YEARS),
-                        zone(section));
+        TimeInterval interval = new TimeInterval(
+                section.sections("times").stream().map(TimeInterval::times).toList(),
+                ranges(section, Unit.WEEKDAYS),
+                ranges(section, Unit.DAYS),
+                ranges(section, Unit.MONTHS),
+                ranges(section, Unit.YEARS),
+                zone(section));
         for (String member : section.names()) {
-            if (section.node().get(member).isArray() && section.node().get(member).isEmpty()) {
+            if (section.node().get(member).isArray()
+                    && section.node().get(member).isEmpty()) {
                 throw section.invalid(member, "an empty list never matches: leave it out");
             }
         }
@@ -67,7 +64,8 @@ record TimeInterval(
 
     private static ZoneId zone(Section section) {
         try {
-            return ZoneId.of(section.text("location").filter(one -> !one.isEmpty()).orElse("UTC"));
+            return ZoneId.of(
+                    section.text("location").filter(one -> !one.isEmpty()).orElse("UTC"));
         } catch (DateTimeException unknown) {
             throw section.invalid("location", "name a time zone such as Europe/Berlin");
         }
@@ -118,9 +116,7 @@ record TimeInterval(
 
     private static boolean isSound(Unit unit, Range range) {
         if (unit != Unit.DAYS) {
-            return range.first > 0
-                    && range.first <= range.last
-                    && (unit != Unit.MONTHS || range.last <= MONTHS.size());
+            return range.first > 0 && range.first <= range.last && (unit != Unit.MONTHS || range.last <= MONTHS.size());
         }
         return range.first != 0
                 && range.last != 0
@@ -147,9 +143,6 @@ record TimeInterval(
     private static boolean has(List<Range> ranges, int value, IntUnaryOperator end) {
         return ranges.isEmpty()
                 || ranges.stream()
-                        .anyMatch(
-                                range ->
-                                        end.applyAsInt(range.first) <= value
-                                                && value <= end.applyAsInt(range.last));
+                        .anyMatch(range -> end.applyAsInt(range.first) <= value && value <= end.applyAsInt(range.last));
     }
 }

@@ -45,23 +45,14 @@ final class WarmUp implements SampleSource {
 
     @Override
     public void read(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Series> reader) {
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader) {
         Map<Set<String>, Map<Labels, Boolean>> read = new HashMap<>();
-        source.read(
-                matchers,
-                fromMillis,
-                toMillis,
-                budget,
-                series -> {
-                    Labels labels = series.labels().keep(names::contains);
-                    read.computeIfAbsent(labels.asMap().keySet(), first -> new HashMap<>())
-                            .merge(labels, isWhole(series, fromMillis), Boolean::logicalAnd);
-                    reader.accept(series);
-                });
+        source.read(matchers, fromMillis, toMillis, budget, series -> {
+            Labels labels = series.labels().keep(names::contains);
+            read.computeIfAbsent(labels.asMap().keySet(), first -> new HashMap<>())
+                    .merge(labels, isWhole(series, fromMillis), Boolean::logicalAnd);
+            reader.accept(series);
+        });
         selectors.add(read);
     }
 
@@ -72,9 +63,7 @@ final class WarmUp implements SampleSource {
             return false;
         }
         return !hasRanges
-                || (last > 0
-                        && series.time(0) - fromMillis
-                                <= 2 * (series.time(last) - series.time(last - 1)));
+                || (last > 0 && series.time(0) - fromMillis <= 2 * (series.time(last) - series.time(last - 1)));
     }
 
     /** Whether each selector has found series of the alert with these labels, all of them whole. */

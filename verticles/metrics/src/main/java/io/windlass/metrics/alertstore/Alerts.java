@@ -7,15 +7,14 @@ import java.util.List;
 
 /** The entries of one partition. */
 public final class Alerts {
-    static final List<RowType<?>> TABLES =
-            List.of(
-                    Entry.ROWS,
-                    Entry.Tally.ROWS,
-                    Entry.Version.ROWS,
-                    PushedGroups.Head.ROWS,
-                    PushedGroups.Piece.ROWS,
-                    PushedGroups.Total.ROWS,
-                    RetentionRow.ROWS);
+    static final List<RowType<?>> TABLES = List.of(
+            Entry.ROWS,
+            Entry.Tally.ROWS,
+            Entry.Version.ROWS,
+            PushedGroups.Head.ROWS,
+            PushedGroups.Piece.ROWS,
+            PushedGroups.Total.ROWS,
+            RetentionRow.ROWS);
 
     final Records<Entry.Id, Entry> entries;
     final Records<Entry.Tally.Key, Entry.Tally> tallies;
@@ -38,7 +37,9 @@ public final class Alerts {
     }
 
     int count(int tenant, Entry.Kind kind) {
-        return tallies.find(new Entry.Tally.Key(tenant, kind)).map(Entry.Tally::count).orElse(0);
+        return tallies.find(new Entry.Tally.Key(tenant, kind))
+                .map(Entry.Tally::count)
+                .orElse(0);
     }
 
     /** Puts an entry, or removes it if the text is empty. */

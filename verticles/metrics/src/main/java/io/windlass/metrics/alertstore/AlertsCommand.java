@@ -26,21 +26,19 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
      */
     record Change(
             @Property("What the entry is.") Entry.Kind kind,
+
             @Property(value = "Its name.", example = "disk", min = 1, max = Change.NAME_CHARS_MAX)
-                    String name,
-            @Property(
-                            value = "Its text; an empty one removes the entry.",
-                            example = "{}",
-                            max = Entry.TEXT_CHARS_MAX)
-                    String text) {
+            String name,
+
+            @Property(value = "Its text; an empty one removes the entry.", example = "{}", max = Entry.TEXT_CHARS_MAX)
+            String text) {
         private static final int NAME_CHARS_MAX = 200;
         private static final FieldType<String> NAME = FieldTypes.words(NAME_CHARS_MAX);
         private static final FieldType<String> TEXT = FieldTypes.words(Entry.TEXT_CHARS_MAX);
 
         /** Why a row cannot hold this change. A command that is no request has to ask this. */
         public Optional<Malformed> refusal() {
-            return NAME.read("name", name).then(valid -> TEXT.read("text", text))
-                            instanceof Read.Bad<String> bad
+            return NAME.read("name", name).then(valid -> TEXT.read("text", text)) instanceof Read.Bad<String> bad
                     ? Optional.of(bad.why())
                     : Optional.empty();
         }
@@ -75,22 +73,21 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
     @Message(value = 0x0901, format = 2)
     record ChangeEntries(
             @Tenant int tenant,
+
             @Property(
-                            value =
-                                    "The expected version; the changes are rejected if it is"
-                                            + " stale. Without it they always apply.",
-                            example = "7")
-                    Optional<Long> version,
-            @Property("The changes, which apply atomically.") List<Change> changes)
+                    value = "The expected version; the changes are rejected if it is"
+                            + " stale. Without it they always apply.",
+                    example = "7")
+            Optional<Long> version,
+
+            @Property("The changes, which apply atomically.")
+            List<Change> changes)
             implements AlertsCommand {
         /** This command as a client may send it. */
         Read<Command<Alerts>> ofClient() {
             return changes.stream().anyMatch(change -> change.kind().needsFormat3())
-                    ? new Read.Bad<>(
-                            new Malformed(
-                                    FieldType.INVALID_FIELD,
-                                    "changes",
-                                    "entries of this kind are changed by their own routes"))
+                    ? new Read.Bad<>(new Malformed(
+                            FieldType.INVALID_FIELD, "changes", "entries of this kind are changed by their own routes"))
                     : Read.good(this);
         }
 
@@ -98,7 +95,8 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         @Override
         public boolean isOpening() {
             return changes.stream()
-                    .anyMatch(change -> !change.text().isEmpty() && !change.kind().isOfRounds());
+                    .anyMatch(
+                            change -> !change.text().isEmpty() && !change.kind().isOfRounds());
         }
 
         /** Removals, and the check of a version without a change. */
@@ -136,10 +134,8 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
                 }
             }
             return added.entrySet().stream()
-                    .allMatch(
-                            one ->
-                                    state.count(tenant, one.getKey()) + one.getValue()
-                                            <= one.getKey().countMax());
+                    .allMatch(one -> state.count(tenant, one.getKey()) + one.getValue()
+                            <= one.getKey().countMax());
         }
     }
 
@@ -149,8 +145,7 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
      * @param isFirst whether it comes from the file of a node, and yields to one on the log
      */
     @Message(value = 0x0960, format = 3)
-    record SetRetention(
-            @Tenant int tenant, int rawDays, int minuteDays, int hourDays, boolean isFirst)
+    record SetRetention(@Tenant int tenant, int rawDays, int minuteDays, int hourDays, boolean isFirst)
             implements AlertsCommand {
         /** A shorter retention is the cure of a full disk. */
         @Override

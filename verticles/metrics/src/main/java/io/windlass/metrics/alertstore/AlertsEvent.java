@@ -44,23 +44,21 @@ sealed interface AlertsEvent extends RecordEvent<Alerts> {
     }
 
     /** The answer to a change of entries. */
-    record Changed(@Property(value = "The version with the changes.", example = "8") long version)
-            implements RecordDocument {}
+    record Changed(
+            @Property(value = "The version with the changes.", example = "8")
+            long version) implements RecordDocument {}
 
     /** The samples of a tenant have another retention. */
     @Message(value = 0x09E0, format = 3)
     record RetentionSet(AlertsCommand.SetRetention cause) implements AlertsEvent {
         @Override
         public void evolve(Alerts state, Moment moment) {
-            long version =
-                    state.retentions.find(cause.tenant()).map(RetentionRow::version).orElse(0L);
-            state.retentions.put(
-                    new RetentionRow(
-                            cause.tenant(),
-                            version + 1,
-                            cause.rawDays(),
-                            cause.minuteDays(),
-                            cause.hourDays()));
+            long version = state.retentions
+                    .find(cause.tenant())
+                    .map(RetentionRow::version)
+                    .orElse(0L);
+            state.retentions.put(new RetentionRow(
+                    cause.tenant(), version + 1, cause.rawDays(), cause.minuteDays(), cause.hourDays()));
         }
 
         @Override

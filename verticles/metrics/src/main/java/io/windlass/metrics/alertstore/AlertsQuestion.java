@@ -16,12 +16,11 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
     /** Asks for a page of entries. */
     record ListEntries(
             @Tenant int tenant,
+
             @Property(
-                            value =
-                                    "The start of the page: 0, or the place of the previous"
-                                            + " page's last entry plus one.",
-                            example = "0")
-                    int place)
+                    value = "The start of the page: 0, or the place of the previous" + " page's last entry plus one.",
+                    example = "0")
+            int place)
             implements AlertsQuestion {
         @Override
         public Finding<Alerts> ask(Alerts committed, Moment now) {
@@ -34,31 +33,27 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
 
         /** The same question for clients. */
         Question<Alerts> withoutPasswords() {
-            return (committed, now) ->
-                    new Finding.Found<>(Answer.done(page(committed, AlertsQuestion::masked)));
+            return (committed, now) -> new Finding.Found<>(Answer.done(page(committed, AlertsQuestion::masked)));
         }
 
         private Page page(Alerts committed, Function<Entry, String> texts) {
-            List<Shown> entries =
-                    committed.index.page(tenant, place, committed.version(tenant)).stream()
-                            .map(listed -> shown(listed, texts))
-                            .toList();
+            List<Shown> entries = committed.index.page(tenant, place, committed.version(tenant)).stream()
+                    .map(listed -> shown(listed, texts))
+                    .toList();
             return new Page(committed.version(tenant), entries);
         }
     }
 
     private static String masked(Entry entry) {
         // The integrations of Alertmanager have secrets in many members.
-        boolean hasSecrets =
-                switch (entry.id().kind()) {
-                    case RECEIVER -> entry.text().contains("_configs\":");
-                    case MESSAGE -> entry.text().contains(",\"integration\":\"pagerduty/");
-                    default -> entry.id().kind().needsFormat3();
-                };
+        boolean hasSecrets = switch (entry.id().kind()) {
+            case RECEIVER -> entry.text().contains("_configs\":");
+            case MESSAGE -> entry.text().contains(",\"integration\":\"pagerduty/");
+            default -> entry.id().kind().needsFormat3();
+        };
         return hasSecrets
                 ? "<secret>"
-                : Urls.masked(entry.text())
-                        .replaceAll("\"secret\":\"whsec_[^\"]*", "\"secret\":\"<secret>");
+                : Urls.masked(entry.text()).replaceAll("\"secret\":\"whsec_[^\"]*", "\"secret\":\"<secret>");
     }
 
     private static Shown shown(EntryIndex.Listed listed, Function<Entry, String> texts) {
@@ -69,17 +64,19 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
     /** The answer to {@link ListEntries}. */
     record Page(
             @Property(
-                            value =
-                                    "The number of changes so far. Pages with different ones do not"
-                                            + " belong together.",
-                            example = "7")
-                    long version,
-            @Property("The entries; empty after the last page.") List<Shown> entries)
+                    value = "The number of changes so far. Pages with different ones do not" + " belong together.",
+                    example = "7")
+            long version,
+
+            @Property("The entries; empty after the last page.")
+            List<Shown> entries)
             implements RecordDocument {}
 
     /** An entry as clients see it. */
     record Shown(
-            @Property(value = "Its place in the list.", example = "0") int place,
+            @Property(value = "Its place in the list.", example = "0")
+            int place,
+
             @Property("What the entry is.") Entry.Kind kind,
             @Property(value = "Its name.", example = "disk") String name,
             @Property(value = "Its text.", example = "{}") String text)

@@ -10,9 +10,10 @@ import io.windlass.kernel.record.Tenant;
  *
  * @param text JSON that {@code metrics.alerting} reads
  */
-public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
-    static final RecordTable<Id, Entry> ROWS =
-            RecordTable.of("alert-entries", Id.class, Entry.class);
+public record Entry(
+        Id id,
+        @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
+    static final RecordTable<Id, Entry> ROWS = RecordTable.of("alert-entries", Id.class, Entry.class);
 
     public static final int TEXT_CHARS_MAX = 20_000;
 
@@ -68,8 +69,7 @@ public record Entry(Id id, @Property(value = "", max = Entry.TEXT_CHARS_MAX) Str
      * @param key whose they are
      */
     record Tally(Key key, int count) {
-        static final RecordTable<Key, Tally> ROWS =
-                RecordTable.of("alert-tallies", Key.class, Tally.class);
+        static final RecordTable<Key, Tally> ROWS = RecordTable.of("alert-tallies", Key.class, Tally.class);
 
         /** A kind of a tenant. */
         record Key(int tenant, Kind kind) {}

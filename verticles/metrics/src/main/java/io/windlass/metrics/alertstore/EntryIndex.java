@@ -27,7 +27,8 @@ final class EntryIndex implements RecordFollower<Entry> {
     @Override
     public void enters(int row, Entry entry) {
         tenants.computeIfAbsent(entry.id().tenant(), first -> new TreeSet<>()).add(row);
-        journals.computeIfAbsent(entry.id().tenant(), first -> new EntryJournal()).changed(row);
+        journals.computeIfAbsent(entry.id().tenant(), first -> new EntryJournal())
+                .changed(row);
         count++;
     }
 
@@ -75,7 +76,8 @@ final class EntryIndex implements RecordFollower<Entry> {
 
     private Optional<EntryJournal> journal(int tenant, long version) {
         Optional<EntryJournal> journal = Optional.ofNullable(journals.get(tenant));
-        journal.ifPresent(own -> own.reach(version, tenants.get(tenant), row -> rows.at(row).id()));
+        journal.ifPresent(own ->
+                own.reach(version, tenants.get(tenant), row -> rows.at(row).id()));
         return journal;
     }
 

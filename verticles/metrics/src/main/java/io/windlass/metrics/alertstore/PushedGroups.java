@@ -44,8 +44,7 @@ public final class PushedGroups {
      * @param number the lower half of its first revision
      */
     record Head(Id id, int number, long revision, int pieces, int chars) {
-        static final RecordTable<Id, Head> ROWS =
-                RecordTable.of("pushed-groups", Id.class, Head.class);
+        static final RecordTable<Id, Head> ROWS = RecordTable.of("pushed-groups", Id.class, Head.class);
 
         long place() {
             return firstPlace(id.tenant()) | Integer.toUnsignedLong(number);
@@ -53,9 +52,12 @@ public final class PushedGroups {
     }
 
     /** A part of a text. */
-    record Piece(Key key, @Property(value = "", max = Entry.TEXT_CHARS_MAX) String text) {
-        static final RecordTable<Key, Piece> ROWS =
-                RecordTable.of("pushed-pieces", Key.class, Piece.class);
+    record Piece(
+            Key key,
+
+            @Property(value = "", max = Entry.TEXT_CHARS_MAX)
+            String text) {
+        static final RecordTable<Key, Piece> ROWS = RecordTable.of("pushed-pieces", Key.class, Piece.class);
 
         /** The place of a piece in the text of a group. */
         record Key(@Tenant int tenant, String group, int index) {}
@@ -63,8 +65,7 @@ public final class PushedGroups {
 
     /** What a tenant has pushed. */
     record Total(int tenant, long revision, int groups, int chars) {
-        static final RecordTable<Integer, Total> ROWS =
-                RecordTable.of("pushed-totals", Integer.class, Total.class);
+        static final RecordTable<Integer, Total> ROWS = RecordTable.of("pushed-totals", Integer.class, Total.class);
     }
 
     PushedGroups(TableSource source) {
@@ -140,7 +141,8 @@ public final class PushedGroups {
                 head.place(),
                 head.revision(),
                 IntStream.range(0, head.pieces())
-                        .mapToObj(i -> pieces.find(key(head.id(), i)).orElseThrow().text())
+                        .mapToObj(i ->
+                                pieces.find(key(head.id(), i)).orElseThrow().text())
                         .toList());
     }
 }

@@ -20,21 +20,18 @@ import java.util.function.Function;
  * @param isForeign whether Prometheus or Alertmanager has the address too, so that trouble is told
  *     as they tell it
  */
-record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign)
-        implements ApiHandler.Call {
+record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign) implements ApiHandler.Call {
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
 
     @Override
     public ApiAnswer answer(ApiRequest asked) {
-        AlertRequest query =
-                new AlertRequest(
-                        asked.tenant(),
-                        asked.path().isEmpty() ? "" : asked.path().get(0),
-                        asked.parameters()::all,
-                        new String(asked.body(), StandardCharsets.UTF_8)
-                                .replaceFirst("^\uFEFF", ""),
-                        asked.version());
+        AlertRequest query = new AlertRequest(
+                asked.tenant(),
+                asked.path().isEmpty() ? "" : asked.path().get(0),
+                asked.parameters()::all,
+                new String(asked.body(), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", ""),
+                asked.version());
         try {
             AlertResponse reply = call.apply(query);
             return new ApiAnswer(reply.status(), MediaTypes.JSON, Buffer.buffer(reply.json()));
@@ -51,10 +48,10 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign)
         return switch (refused.status()) {
             case NOT_FOUND -> Problem.of(ProblemKind.NOT_FOUND, detail);
             case UNAVAILABLE ->
-                    Problem.of(
-                            detail.equals(FormatFeature.TOO_NEW.detail())
-                                    ? FormatFeature.TOO_NEW
-                                    : new Unavailable(Unavailable.Reason.OVERLOADED, detail));
+                Problem.of(
+                        detail.equals(FormatFeature.TOO_NEW.detail())
+                                ? FormatFeature.TOO_NEW
+                                : new Unavailable(Unavailable.Reason.OVERLOADED, detail));
             default -> Problem.of(new Malformed(FieldType.INVALID_FIELD, "", detail));
         };
     }

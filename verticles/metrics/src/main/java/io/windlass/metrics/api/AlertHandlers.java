@@ -43,8 +43,7 @@ public final class AlertHandlers {
 
     private final List<DescribedHandler> all = new ArrayList<>();
 
-    public AlertHandlers(
-            ApiHandler.Shared shared, AlertRounds rounds, ApiForwarder forwarder, String version) {
+    public AlertHandlers(ApiHandler.Shared shared, AlertRounds rounds, ApiForwarder forwarder, String version) {
         this.forwarder = forwarder;
         this.shared = shared;
         this.entries = rounds.entries();
@@ -54,13 +53,7 @@ public final class AlertHandlers {
         receivers(new ReceiversApi(rounds), parts);
         add(
                 path("GET " + RULES, "Lists rules, as Prometheus does")
-                        .may(
-                                "type",
-                                "rule_name[]",
-                                "rule_group[]",
-                                "file[]",
-                                "match[]",
-                                "exclude_alerts"),
+                        .may("type", "rule_name[]", "rule_group[]", "file[]", "match[]", "exclude_alerts"),
                 Scope.READ,
                 rules::rules);
         add("GET /api/v1/alerts", "Lists alerts, as Prometheus does", Scope.READ, rules::alerts);
@@ -74,10 +67,7 @@ public final class AlertHandlers {
 
     private void own(PartsApi parts, RulesApi rules) {
         String file = "/v1/alert-rules/{name}";
-        add(
-                path("GET /v1/alert-rules", "Lists the rules").may("limit", "cursor"),
-                Scope.READ,
-                parts::ruleFiles);
+        add(path("GET /v1/alert-rules", "Lists the rules").may("limit", "cursor"), Scope.READ, parts::ruleFiles);
         add("GET " + file, "Reads a rule file", Scope.READ, parts::rules);
         add("PUT " + file, "Creates or replaces a rule file", Scope.OPERATE, parts::putRules);
         add("DELETE " + file, "Deletes a rule file", Scope.OPERATE, parts::removeRules);
@@ -87,10 +77,7 @@ public final class AlertHandlers {
                 Scope.READ,
                 rules::backtest);
         String route = "/v1/routes/{name}";
-        add(
-                path("GET /v1/routes", "Lists the routes").may("limit", "cursor"),
-                Scope.READ,
-                parts::routes);
+        add(path("GET /v1/routes", "Lists the routes").may("limit", "cursor"), Scope.READ, parts::routes);
         add("GET " + route, "Reads a route", Scope.READ, parts::route);
         add("PUT " + route, "Creates or replaces a route", Scope.OPERATE, parts::putRoute);
         add("DELETE " + route, "Deletes a route", Scope.OPERATE, parts::removeRoute);
@@ -100,32 +87,17 @@ public final class AlertHandlers {
                 Scope.READ,
                 parts::inhibitions);
         add("GET " + inhibition, "Reads an inhibition rule", Scope.READ, parts::inhibition);
-        add(
-                "PUT " + inhibition,
-                "Creates or replaces an inhibition rule",
-                Scope.OPERATE,
-                parts::putInhibition);
-        add(
-                "DELETE " + inhibition,
-                "Deletes an inhibition rule",
-                Scope.OPERATE,
-                parts::removeInhibition);
+        add("PUT " + inhibition, "Creates or replaces an inhibition rule", Scope.OPERATE, parts::putInhibition);
+        add("DELETE " + inhibition, "Deletes an inhibition rule", Scope.OPERATE, parts::removeInhibition);
     }
 
     private void receivers(ReceiversApi receivers, PartsApi parts) {
         String receiver = "/v1/receivers/{name}";
-        add(
-                path("GET /v1/receivers", "Lists the receivers").may("limit", "cursor"),
-                Scope.OPERATE,
-                receivers::list);
+        add(path("GET /v1/receivers", "Lists the receivers").may("limit", "cursor"), Scope.OPERATE, receivers::list);
         add("GET " + receiver, "Reads a receiver", Scope.OPERATE, receivers::get);
         add("PUT " + receiver, "Creates or replaces a receiver", Scope.OPERATE, receivers::put);
         add("DELETE " + receiver, "Deletes a receiver", Scope.OPERATE, parts::removeReceiver);
-        add(
-                "POST " + receiver + "/test",
-                "Sends a test notification to a receiver",
-                Scope.OPERATE,
-                receivers::test);
+        add("POST " + receiver + "/test", "Sends a test notification to a receiver", Scope.OPERATE, receivers::test);
         String file = "/v1/alert-templates/{name}";
         add(
                 path("GET /v1/alert-templates", "Lists the template files of notifications")
@@ -133,36 +105,21 @@ public final class AlertHandlers {
                 Scope.OPERATE,
                 receivers::templates);
         add("GET " + file, "Reads a template file", Scope.OPERATE, receivers::template);
-        add(
-                "PUT " + file,
-                "Creates or replaces a template file",
-                Scope.OPERATE,
-                receivers::putTemplate);
+        add("PUT " + file, "Creates or replaces a template file", Scope.OPERATE, receivers::putTemplate);
         add("DELETE " + file, "Deletes a template file", Scope.OPERATE, parts::removeTemplate);
     }
 
     private void config(AlertmanagerConfigApi config) {
         String file = " /v1/alertmanager-config";
-        add(
-                "GET" + file,
-                "Reads the alertmanager.yml, without secrets",
-                Scope.OPERATE,
-                config::get);
-        add(
-                path("PUT" + file, "Replaces the alertmanager.yml").may("dry_run"),
-                Scope.OPERATE,
-                config::put);
+        add("GET" + file, "Reads the alertmanager.yml, without secrets", Scope.OPERATE, config::get);
+        add(path("PUT" + file, "Replaces the alertmanager.yml").may("dry_run"), Scope.OPERATE, config::put);
         add("DELETE" + file, "Deletes the alertmanager.yml", Scope.OPERATE, config::remove);
     }
 
     private void foreign(AlertManagerApi manager) {
         String silence = "/api/v2/silence/{name}";
         add("GET /api/v2/status", "Reads the version", Scope.READ, manager::status);
-        add(
-                "GET /api/v2/receivers",
-                "Lists the names of the receivers",
-                Scope.READ,
-                manager::receivers);
+        add("GET /api/v2/receivers", "Lists the names of the receivers", Scope.READ, manager::receivers);
         add(
                 path("GET /api/v2/alerts", "Lists the firing alerts")
                         .may("filter", "active", "silenced", "inhibited", "receiver"),
@@ -178,31 +135,17 @@ public final class AlertHandlers {
                         .may("filter", "active", "silenced", "inhibited", "muted", "receiver"),
                 Scope.READ,
                 manager::groups);
-        add(
-                path("GET /api/v2/silences", "Lists the silences").may("filter"),
-                Scope.READ,
-                manager::silences);
-        add(
-                "POST /api/v2/silences",
-                "Creates or updates a silence",
-                Scope.OPERATE,
-                manager::postSilence);
+        add(path("GET /api/v2/silences", "Lists the silences").may("filter"), Scope.READ, manager::silences);
+        add("POST /api/v2/silences", "Creates or updates a silence", Scope.OPERATE, manager::postSilence);
         add("GET " + silence, "Reads a silence", Scope.READ, manager::silence);
-        add(
-                path("DELETE " + silence, "Expires a silence").answers(OK, ""),
-                Scope.OPERATE,
-                manager::expire);
+        add(path("DELETE " + silence, "Expires a silence").answers(OK, ""), Scope.OPERATE, manager::expire);
     }
 
     private static DescribedPath path(String endpoint, String summary) {
         return DescribedPath.of("alerts", endpoint, summary);
     }
 
-    private void add(
-            String endpoint,
-            String summary,
-            Scope scope,
-            Function<AlertRequest, AlertResponse> call) {
+    private void add(String endpoint, String summary, Scope scope, Function<AlertRequest, AlertResponse> call) {
         add(path(endpoint, summary), scope, call);
     }
 
@@ -210,18 +153,15 @@ public final class AlertHandlers {
         boolean hasBody = path.method().equals("PUT") || path.method().equals("POST");
         ApiHandler.Call here = new AlertCall(call, path.path().startsWith("/api/"));
         ApiHandler.Call own =
-                path.path().endsWith("/backtest")
-                        ? forwarder.byHolder("backtest", shared.workers(), here)
-                        : here;
+                path.path().endsWith("/backtest") ? forwarder.byHolder("backtest", shared.workers(), here) : here;
         ApiHandler.Call led = path.path().equals(RULES) ? forwarder.byLeader(RULES, own) : own;
         int bytes = path.path().equals("/api/v2/alerts") ? ALERTS_BYTES : BODY_BYTES;
         ApiHandler handler = new ApiHandler(shared, scope, hasBody ? bytes : 0, led);
         if (DEFINITION.matcher(path.path()).matches()) {
             readers.putIfAbsent(path.path(), here);
-            handler =
-                    path.method().equals("GET")
-                            ? handler.tagged()
-                            : handler.guardedBy(entries, readers.get(path.path()));
+            handler = path.method().equals("GET")
+                    ? handler.tagged()
+                    : handler.guardedBy(entries, readers.get(path.path()));
         }
         all.add(handler.at(hasBody ? path.takes(DescribedPath.JSON) : path));
     }

@@ -28,8 +28,7 @@ final class AnswerStream extends OutputStream {
     public void write(byte[] source, int offset, int length) {
         bytes += length;
         if (bytes > BYTES_MAX) {
-            throw QueryException.execution(
-                    "the result has more than 1 GiB: aggregate, or use a longer step");
+            throw QueryException.execution("the result has more than 1 GiB: aggregate, or use a longer step");
         }
         if (!pieces.isEmpty()) {
             budget.checkTime();

@@ -25,8 +25,7 @@ record ApiAnswer(int status, CharSequence type, List<Buffer> pieces, Runnable on
     static final int BAD_REQUEST = 400;
 
     private static final int READ_SECONDS = 60;
-    private static final CharSequence TEXT =
-            HttpHeaders.createOptimized("text/plain; charset=utf-8");
+    private static final CharSequence TEXT = HttpHeaders.createOptimized("text/plain; charset=utf-8");
 
     /** Status 204, without a body. */
     static final ApiAnswer DONE = new ApiAnswer(204, TEXT, Buffer.buffer());
@@ -77,10 +76,9 @@ record ApiAnswer(int status, CharSequence type, List<Buffer> pieces, Runnable on
                         .putHeader(HttpHeaders.CONTENT_TYPE, type)
                         .putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(length()));
                 pieces.subList(0, pieces.size() - 1).forEach(response::write);
-                written =
-                        response.end(pieces.get(pieces.size() - 1))
-                                .timeout(READ_SECONDS, TimeUnit.SECONDS)
-                                .onFailure(unread -> request.connection().close());
+                written = response.end(pieces.get(pieces.size() - 1))
+                        .timeout(READ_SECONDS, TimeUnit.SECONDS)
+                        .onFailure(unread -> request.connection().close());
             }
         } finally {
             Runnable release = onSent;

@@ -38,19 +38,15 @@ final class ApiEnvelope {
     }
 
     /** An answer whose bytes count in {@code budget}. */
-    static ApiAnswer success(
-            Part data, List<String> warnings, List<String> infos, SampleBudget budget)
+    static ApiAnswer success(Part data, List<String> warnings, List<String> infos, SampleBudget budget)
             throws IOException {
-        return answer(
-                OK,
-                budget,
-                json -> {
-                    json.writeStringField("status", "success");
-                    json.writeFieldName("data");
-                    data.write(json);
-                    remarks(json, "warnings", warnings);
-                    remarks(json, "infos", infos);
-                });
+        return answer(OK, budget, json -> {
+            json.writeStringField("status", "success");
+            json.writeFieldName("data");
+            data.write(json);
+            remarks(json, "warnings", warnings);
+            remarks(json, "infos", infos);
+        });
     }
 
     static ApiAnswer texts(Collection<String> all) throws IOException {
@@ -58,22 +54,18 @@ final class ApiEnvelope {
     }
 
     static ApiAnswer refused(QueryException why) throws IOException {
-        int status =
-                switch (why.kind()) {
-                    case BAD_DATA -> ApiAnswer.BAD_REQUEST;
-                    case EXECUTION -> UNPROCESSABLE;
-                    case TIMEOUT, UNAVAILABLE -> UNAVAILABLE;
-                };
+        int status = switch (why.kind()) {
+            case BAD_DATA -> ApiAnswer.BAD_REQUEST;
+            case EXECUTION -> UNPROCESSABLE;
+            case TIMEOUT, UNAVAILABLE -> UNAVAILABLE;
+        };
         return error(status, why.kind().word(), why.getMessage());
     }
 
     /** The answer to a request that met trouble of the store. */
     static ApiAnswer failed(String message) throws IOException {
         return String.valueOf(message).contains("No space left on device")
-                ? error(
-                        WriteApi.INSUFFICIENT_STORAGE,
-                        "unavailable",
-                        "the disk is full: free disk space")
+                ? error(WriteApi.INSUFFICIENT_STORAGE, "unavailable", "the disk is full: free disk space")
                 : error(FAILED, "internal", message);
     }
 
@@ -82,18 +74,14 @@ final class ApiEnvelope {
     }
 
     private static ApiAnswer error(int status, String type, String message) throws IOException {
-        return answer(
-                status,
-                new SampleBudget(Long.MAX_VALUE),
-                json -> {
-                    json.writeStringField("status", "error");
-                    json.writeStringField("errorType", type);
-                    json.writeStringField("error", message);
-                });
+        return answer(status, new SampleBudget(Long.MAX_VALUE), json -> {
+            json.writeStringField("status", "error");
+            json.writeStringField("errorType", type);
+            json.writeStringField("error", message);
+        });
     }
 
-    private static ApiAnswer answer(int status, SampleBudget budget, Part members)
-            throws IOException {
+    private static ApiAnswer answer(int status, SampleBudget budget, Part members) throws IOException {
         AnswerStream body = new AnswerStream(budget);
         // Not closed after a refusal: closing would write again, and refuse again.
         JsonGenerator json = JsonWriter.generator(body);
@@ -105,13 +93,10 @@ final class ApiEnvelope {
     }
 
     /** The result of a query; {@code timeMillis} stamps a string result. */
-    static ApiAnswer result(QueryResult answer, long timeMillis, SampleBudget budget)
-            throws IOException {
+    static ApiAnswer result(QueryResult answer, long timeMillis, SampleBudget budget) throws IOException {
         if (answer.series().stream().mapToLong(Series::size).sum() > POINTS_MAX) {
             throw QueryException.execution(
-                    "the result has more than "
-                            + POINTS_MAX
-                            + " points: aggregate, or use a longer step");
+                    "the result has more than " + POINTS_MAX + " points: aggregate, or use a longer step");
         }
         return success(
                 json -> {
@@ -126,8 +111,7 @@ final class ApiEnvelope {
                 budget);
     }
 
-    private static void result(JsonGenerator json, QueryResult answer, long timeMillis)
-            throws IOException {
+    private static void result(JsonGenerator json, QueryResult answer, long timeMillis) throws IOException {
         switch (answer.type()) {
             case STRING -> {
                 json.writeStartArray();
@@ -146,8 +130,7 @@ final class ApiEnvelope {
         }
     }
 
-    private static void series(JsonGenerator json, Series series, boolean isMatrix)
-            throws IOException {
+    private static void series(JsonGenerator json, Series series, boolean isMatrix) throws IOException {
         json.writeStartObject();
         json.writeFieldName("metric");
         labels(json, series.labels());
@@ -226,8 +209,7 @@ final class ApiEnvelope {
         json.writeEndArray();
     }
 
-    private static void remarks(JsonGenerator json, String name, List<String> all)
-            throws IOException {
+    private static void remarks(JsonGenerator json, String name, List<String> all) throws IOException {
         if (!all.isEmpty()) {
             json.writeFieldName(name);
             texts(json, all);

@@ -60,10 +60,7 @@ public final class ApiForwarder {
     public ApiForwarder(Vertx vertx, SampleHolding holding) {
         this.holding = holding;
         this.nodes = holding.nodes();
-        this.link =
-                nodes.others().isEmpty()
-                        ? ReplicaLink.NONE
-                        : nodes.links().apply(PeerLink.METRICS_API.number());
+        this.link = nodes.others().isEmpty() ? ReplicaLink.NONE : nodes.links().apply(PeerLink.METRICS_API.number());
         this.workers = new Workers(vertx, "samples-colleagues");
         link.open(this::received);
     }
@@ -78,12 +75,11 @@ public final class ApiForwarder {
     ApiHandler.Call byLeader(String name, ApiHandler.Call own) {
         calls.put(name, own);
         return asked -> {
-            Optional<ApiAnswer> answer =
-                    nodes.leader()
-                            .get()
-                            .filter(leader -> !leader.equals(nodes.node()))
-                            .flatMap(leader -> ask(leader, name, asked))
-                            .filter(led -> led.status() != TOO_LARGE);
+            Optional<ApiAnswer> answer = nodes.leader()
+                    .get()
+                    .filter(leader -> !leader.equals(nodes.node()))
+                    .flatMap(leader -> ask(leader, name, asked))
+                    .filter(led -> led.status() != TOO_LARGE);
             return answer.isPresent() ? answer.get() : own.answer(asked);
         };
     }
@@ -122,19 +118,15 @@ public final class ApiForwarder {
     ApiHandler.Call toHolder(String name, Workers pool, ApiHandler.Call own) {
         pools.put(name, pool);
         calls.put(name, asked -> holding.isHolder() ? own.answer(asked) : NOT_HERE);
-        return asked ->
-                holding.isHolder()
-                        ? own.answer(asked)
-                        : askAny(nodes.placed().get(), name, asked)
-                                .orElseThrow(ApiForwarder::noHolder);
+        return asked -> holding.isHolder()
+                ? own.answer(asked)
+                : askAny(nodes.placed().get(), name, asked).orElseThrow(ApiForwarder::noHolder);
     }
 
     private Optional<ApiAnswer> askAny(List<String> holders, String name, ApiRequest asked) {
         for (String node : holders) {
             Optional<ApiAnswer> answer =
-                    node.equals(nodes.node())
-                            ? Optional.empty()
-                            : ask(node, name, asked, QUERY_SECONDS);
+                    node.equals(nodes.node()) ? Optional.empty() : ask(node, name, asked, QUERY_SECONDS);
             if (answer.filter(one -> one.status() != NOT_HERE.status()).isPresent()) {
                 return answer;
             }
@@ -167,20 +159,16 @@ public final class ApiForwarder {
         calls.put(name, own);
         return asked -> {
             ApiAnswer answer = own.answer(asked);
-            List<String> silent =
-                    nodes.others().stream()
-                            .filter(node -> nodes.holds(node) || link.isReachable(node))
-                            .filter(
-                                    node ->
-                                            ask(node, name, asked)
-                                                    .filter(one -> one.status() == answer.status())
-                                                    .isEmpty())
-                            .toList();
+            List<String> silent = nodes.others().stream()
+                    .filter(node -> nodes.holds(node) || link.isReachable(node))
+                    .filter(node -> ask(node, name, asked)
+                            .filter(one -> one.status() == answer.status())
+                            .isEmpty())
+                    .toList();
             if (!silent.isEmpty()) {
-                throw QueryException.timeout(
-                        "this node has done it, but not "
-                                + String.join(", ", silent)
-                                + ": send it again when all nodes are there");
+                throw QueryException.timeout("this node has done it, but not "
+                        + String.join(", ", silent)
+                        + ": send it again when all nodes are there");
             }
             return answer;
         };
@@ -199,9 +187,7 @@ public final class ApiForwarder {
         open.put(number, answer);
         try {
             link.send(node, List.of(question(number, name, asked)));
-            for (int left = seconds;
-                    left > 0 && !answer.isDone() && link.isReachable(node);
-                    left--) {
+            for (int left = seconds; left > 0 && !answer.isDone() && link.isReachable(node); left--) {
                 answer.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
             }
             return Optional.ofNullable(answer.getNow(null));
@@ -237,8 +223,7 @@ public final class ApiForwarder {
             if (waiting != null) {
                 int status = in.u16();
                 String type = in.text();
-                waiting.complete(
-                        new ApiAnswer(status, type, Buffer.buffer(in.raw(in.remaining()))));
+                waiting.complete(new ApiAnswer(status, type, Buffer.buffer(in.raw(in.remaining()))));
             }
             return;
         }
@@ -252,17 +237,16 @@ public final class ApiForwarder {
     }
 
     private void send(String node, long number, ApiAnswer whole) {
-        ApiAnswer answer =
-                whole.length() <= ANSWER_BYTES_MAX
-                        ? whole
-                        : ApiAnswer.text(
-                                TOO_LARGE,
-                                "the answer has more than 12 MB: ask for less, or ask the node "
-                                        + nodes.node());
+        ApiAnswer answer = whole.length() <= ANSWER_BYTES_MAX
+                ? whole
+                : ApiAnswer.text(
+                        TOO_LARGE, "the answer has more than 12 MB: ask for less, or ask the node " + nodes.node());
         Sink head = new Sink(HEAD_BYTES).u8(ANSWER).u64(number).u16(answer.status());
         link.send(
                 node,
-                List.of(head.text(answer.type().toString()).toBytes(), answer.body().getBytes()));
+                List.of(
+                        head.text(answer.type().toString()).toBytes(),
+                        answer.body().getBytes()));
         whole.onSent().run();
     }
 }

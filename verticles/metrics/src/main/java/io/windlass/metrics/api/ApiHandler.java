@@ -27,8 +27,7 @@ import java.util.Optional;
  * @param bodyBytes how large a body may be
  * @param isTagged whether a GET has an {@code ETag}, or a write obeys {@code If-Match}
  */
-public record ApiHandler(
-        Shared shared, Endpoint.Scope scope, int bodyBytes, Call call, boolean isTagged)
+public record ApiHandler(Shared shared, Endpoint.Scope scope, int bodyBytes, Call call, boolean isTagged)
         implements HttpHandler {
     private static final Optional<String> METER = Optional.of("metrics");
 
@@ -65,8 +64,7 @@ public record ApiHandler(
     /** This handler at {@code path}, with its grant in the description. */
     DescribedHandler at(DescribedPath path) {
         DescribedPath granted = path.granted(permission().grant());
-        return new DescribedHandler(
-                isTagged && !path.method().equals("GET") ? granted.conditional() : granted, this);
+        return new DescribedHandler(isTagged && !path.method().equals("GET") ? granted.conditional() : granted, this);
     }
 
     private Permission permission() {
@@ -83,20 +81,17 @@ public record ApiHandler(
         HttpGate.Entry entry = shared.gate().admit(request, permission());
         boolean hasBody = !request.method().equals(HttpMethod.GET);
         int most = hasBody ? bodyBytes : 0;
-        new BodyCollector(
-                        request,
-                        new BodyLimit(most, shared.bodies()),
-                        new BodyCollector.Receiver() {
-                            @Override
-                            public void body(byte[] bytes) {
-                                serve(request, entry.caller(), path, bytes);
-                            }
+        new BodyCollector(request, new BodyLimit(most, shared.bodies()), new BodyCollector.Receiver() {
+                    @Override
+                    public void body(byte[] bytes) {
+                        serve(request, entry.caller(), path, bytes);
+                    }
 
-                            @Override
-                            public void refused(Problem why) {
-                                Responder.send(request.response(), why);
-                            }
-                        })
+                    @Override
+                    public void refused(Problem why) {
+                        Responder.send(request.response(), why);
+                    }
+                })
                 .begin(entry.refusal());
     }
 
@@ -104,9 +99,7 @@ public record ApiHandler(
         RawParameters raw = RawParameters.of(request, bytes);
         shared.workers()
                 .run(
-                        () ->
-                                call.answer(
-                                        new ApiRequest(caller.tenant(), path, raw.parse(), bytes)),
+                        () -> call.answer(new ApiRequest(caller.tenant(), path, raw.parse(), bytes)),
                         bytes.length,
                         shared.bodies().limit())
                 .onSuccess(answer -> send(request, caller, answer))
@@ -115,9 +108,11 @@ public record ApiHandler(
 
     private void send(HttpServerRequest request, Caller caller, ApiAnswer answer) {
         boolean isChange =
-                !request.method().equals(HttpMethod.GET)
-                        && !request.method().equals(HttpMethod.HEAD);
-        if (isTagged && answer.status() == OK && !isChange && !request.response().ended()) {
+                !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD);
+        if (isTagged
+                && answer.status() == OK
+                && !isChange
+                && !request.response().ended()) {
             request.response().putHeader(HttpHeaders.ETAG, answer.tag());
         }
         Runnable send = () -> answer.writeTo(request);

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param body of another type than a form
  * @param version that of the tenant's entries on which a conditional write is based
  */
-record ApiRequest(
-        int tenant, List<String> path, Parameters parameters, byte[] body, Optional<Long> version) {
+record ApiRequest(int tenant, List<String> path, Parameters parameters, byte[] body, Optional<Long> version) {
     ApiRequest(int tenant, List<String> path, Parameters parameters, byte[] body) {
         this(tenant, path, parameters, body, Optional.empty());
     }

@@ -14,8 +14,7 @@ import java.util.Optional;
  *
  * @param read answers the GET of the same path
  */
-record EditedDocument(Entries entries, ApiHandler.Call read, ApiHandler.Call write)
-        implements ApiHandler.Call {
+record EditedDocument(Entries entries, ApiHandler.Call read, ApiHandler.Call write) implements ApiHandler.Call {
     private static final int ATTEMPTS_MAX = 10;
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -34,17 +33,11 @@ record EditedDocument(Entries entries, ApiHandler.Call read, ApiHandler.Call wri
             }
             Optional<String> tag = now.status() == OK ? Optional.of(now.tag()) : Optional.empty();
             if (!Preconditions.hold(tags, tag)) {
-                return ApiAnswer.problem(
-                        Problem.of(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED)));
+                return ApiAnswer.problem(Problem.of(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED)));
             }
             try {
                 return write.answer(
-                        new ApiRequest(
-                                asked.tenant(),
-                                asked.path(),
-                                asked.parameters(),
-                                asked.body(),
-                                version));
+                        new ApiRequest(asked.tenant(), asked.path(), asked.parameters(), asked.body(), version));
             } catch (Entries.Outdated changed) {
                 // Alerts change the version too, so the document may still have the tag.
             }

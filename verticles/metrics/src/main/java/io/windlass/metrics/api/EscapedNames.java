@@ -11,8 +11,7 @@ final class EscapedNames {
     private static final String PREFIX = "U__";
 
     /** Two underscores, or a code point in hexadecimal between underscores. */
-    private static final Pattern ESCAPE =
-            Pattern.compile("_((?:10|\\p{XDigit})?\\p{XDigit}{0,4})_");
+    private static final Pattern ESCAPE = Pattern.compile("_((?:10|\\p{XDigit})?\\p{XDigit}{0,4})_");
 
     private EscapedNames() {}
 

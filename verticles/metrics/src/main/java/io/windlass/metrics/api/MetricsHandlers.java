@@ -51,10 +51,7 @@ public final class MetricsHandlers {
      * @param shared what the other handlers share
      */
     public MetricsHandlers(
-            ApiHandler.Shared questions,
-            ApiHandler.Shared writes,
-            ApiHandler.Shared shared,
-            Parts parts) {
+            ApiHandler.Shared questions, ApiHandler.Shared writes, ApiHandler.Shared shared, Parts parts) {
         this.writes = writes;
         this.forwarder = parts.forwarder();
         this.entries = parts.scrape().entries();
@@ -87,14 +84,9 @@ public final class MetricsHandlers {
                         .needs(MATCH)
                         .may("start", "end", "limit"),
                 query::series);
+        ask(path("GET /api/v1/labels", "Lists the label names").may(MATCH, "start", "end", "limit"), query::labelNames);
         ask(
-                path("GET /api/v1/labels", "Lists the label names")
-                        .may(MATCH, "start", "end", "limit"),
-                query::labelNames);
-        ask(
-                path(
-                        "GET /api/v1/query_exemplars",
-                        "Returns an empty list, since exemplars are not stored"),
+                path("GET /api/v1/query_exemplars", "Returns an empty list, since exemplars are not stored"),
                 asked -> ApiEnvelope.texts(List.of()));
         ask(
                 path("GET /api/v1/label/{name}/values", "Lists the values of a label")
@@ -122,18 +114,16 @@ public final class MetricsHandlers {
                         .answers(OK, TEXT),
                 asked -> ApiAnswer.text(OK, "Windlass is healthy.\n"));
         get(
-                path("GET /-/ready", "Readiness probe for clients of Prometheus").answers(OK, TEXT),
-                asked ->
-                        forwarder.isReady()
-                                ? ApiAnswer.text(OK, "Windlass is ready.\n")
-                                : ApiAnswer.text(UNAVAILABLE, "Windlass is fetching samples.\n"));
+                path("GET /-/ready", "Readiness probe for clients of Prometheus")
+                        .answers(OK, TEXT),
+                asked -> forwarder.isReady()
+                        ? ApiAnswer.text(OK, "Windlass is ready.\n")
+                        : ApiAnswer.text(UNAVAILABLE, "Windlass is fetching samples.\n"));
     }
 
     private void keep(RemoteWrite write, StoreApi store) {
         add(
-                path(
-                                "POST /api/v1/write",
-                                "Receives samples by remote write 1.0, compressed with snappy")
+                path("POST /api/v1/write", "Receives samples by remote write 1.0, compressed with snappy")
                         .takes("application/x-protobuf")
                         .answers(DONE, ""),
                 new ApiHandler(
@@ -141,19 +131,17 @@ public final class MetricsHandlers {
                         Scope.WRITE,
                         WriteApi.BODY_BYTES,
                         forwarder.toHolder("write", writes.workers(), new WriteApi(write))));
-        DescribedPath delete =
-                path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
-                        .needs(MATCH)
-                        .may("start", "end")
-                        .answers(DONE, "");
+        DescribedPath delete = path("POST /api/v1/admin/tsdb/delete_series", "Deletes samples of series")
+                .needs(MATCH)
+                .may("start", "end")
+                .answers(DONE, "");
         ApiHandler.Call byAll = forwarder.byAll("delete", store::delete);
         operate(delete, byAll);
         operate(delete.by("PUT"), byAll);
-        DescribedPath clean =
-                path(
-                                "POST /api/v1/admin/tsdb/clean_tombstones",
-                                "Does nothing, since deleting series frees their disk at once")
-                        .answers(DONE, "");
+        DescribedPath clean = path(
+                        "POST /api/v1/admin/tsdb/clean_tombstones",
+                        "Does nothing, since deleting series frees their disk at once")
+                .answers(DONE, "");
         operate(clean, asked -> ApiAnswer.DONE);
         operate(clean.by("PUT"), asked -> ApiAnswer.DONE);
         String retention = "/v1/retention";
@@ -164,9 +152,7 @@ public final class MetricsHandlers {
                 path("PUT " + retention, "Sets the retention of samples").takes(DescribedPath.JSON),
                 own(store.putRetention(forwarder)));
         get(
-                path(
-                                "GET /v1/cardinality",
-                                "Lists the metrics and labels with the highest cardinality")
+                path("GET /v1/cardinality", "Lists the metrics and labels with the highest cardinality")
                         .may("limit"),
                 own(held("cardinality", own(store::cardinality))));
     }
@@ -184,15 +170,10 @@ public final class MetricsHandlers {
 
     private void scrape(ScrapeApi scrape) {
         String one = "/v1/scrapes/{name}";
-        get(
-                path("GET /v1/scrapes", "Lists the scrape jobs").may("limit", "cursor"),
-                own(scrape::all));
+        get(path("GET /v1/scrapes", "Lists the scrape jobs").may("limit", "cursor"), own(scrape::all));
         ApiHandler job = new ApiHandler(shared, Scope.READ, 0, own(scrape::get)).tagged();
         add(path("GET " + one, "Reads a scrape job"), job);
-        edit(
-                path("PUT " + one, "Creates or replaces a scrape job").takes(DescribedPath.JSON),
-                job,
-                scrape::put);
+        edit(path("PUT " + one, "Creates or replaces a scrape job").takes(DescribedPath.JSON), job, scrape::put);
         edit(path("DELETE " + one, "Deletes a scrape job").answers(DONE, ""), job, scrape::delete);
         String file = "/v1/prometheus-config";
         ApiHandler config = new ApiHandler(shared, Scope.READ, 0, own(scrape::getFile)).tagged();
@@ -211,10 +192,7 @@ public final class MetricsHandlers {
     }
 
     private void edit(DescribedPath path, ApiHandler reader, ApiHandler.Call call) {
-        add(
-                path,
-                new ApiHandler(shared, Scope.OPERATE, FORM_BYTES, call)
-                        .guardedBy(entries, reader.call()));
+        add(path, new ApiHandler(shared, Scope.OPERATE, FORM_BYTES, call).guardedBy(entries, reader.call()));
     }
 
     private static DescribedPath path(String endpoint, String summary) {

@@ -26,7 +26,8 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
     /** A full disk gets 503 too, since senders of OTLP do not retry 507. */
     @Override
     public ApiAnswer answer(ApiRequest asked) throws IOException {
-        String type = asked.parameters().header(Parameters.TYPE).split(";", 2)[0].strip();
+        String type =
+                asked.parameters().header(Parameters.TYPE).split(";", 2)[0].strip();
         boolean isJson = type.equals(JSON);
         Optional<ContentEncoding> encoding =
                 ContentEncoding.of(asked.parameters().header(Parameters.ENCODING));
@@ -78,8 +79,7 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
         return either(status, JsonObject.of("message", message), out, isJson);
     }
 
-    private static ApiAnswer either(
-            int status, JsonObject json, ProtobufBuffer protobuf, boolean isJson) {
+    private static ApiAnswer either(int status, JsonObject json, ProtobufBuffer protobuf, boolean isJson) {
         return isJson
                 ? new ApiAnswer(status, JSON, json.toBuffer())
                 : new ApiAnswer(status, PROTOBUF, Buffer.buffer(protobuf.toBytes()));

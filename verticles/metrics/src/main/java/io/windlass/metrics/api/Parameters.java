@@ -39,10 +39,8 @@ final class Parameters {
             try {
                 new QueryStringDecoder(text, StandardCharsets.UTF_8, false, COUNT_MAX)
                         .parameters()
-                        .forEach(
-                                (name, all) ->
-                                        values.computeIfAbsent(name, any -> new ArrayList<>())
-                                                .addAll(all));
+                        .forEach((name, all) -> values.computeIfAbsent(name, any -> new ArrayList<>())
+                                .addAll(all));
             } catch (IllegalArgumentException malformed) {
                 throw QueryException.badData("the parameters are not URL-encoded: write % as %25");
             }
@@ -63,9 +61,7 @@ final class Parameters {
     /** Encodes the parameters as a form body. */
     String encoded() {
         StringJoiner form = new StringJoiner("&");
-        values.forEach(
-                (name, all) ->
-                        all.forEach(value -> form.add(encoded(name) + "=" + encoded(value))));
+        values.forEach((name, all) -> all.forEach(value -> form.add(encoded(name) + "=" + encoded(value))));
         return form.toString();
     }
 
@@ -119,12 +115,9 @@ final class Parameters {
     /** A number from 1 on; empty if there is none, or 0, which stands for no limit. */
     Optional<Integer> limit(String name) {
         return first(name)
-                .map(
-                        text ->
-                                PlainText.whole(text)
-                                        .filter(limit -> limit == limit.intValue())
-                                        .orElseThrow(
-                                                () -> invalid(name, "it has to be a whole number")))
+                .map(text -> PlainText.whole(text)
+                        .filter(limit -> limit == limit.intValue())
+                        .orElseThrow(() -> invalid(name, "it has to be a whole number")))
                 .map(Long::intValue)
                 .filter(limit -> limit > 0);
     }
@@ -133,9 +126,7 @@ final class Parameters {
     private static Optional<Long> seconds(String text) {
         try {
             double seconds = Double.parseDouble(text.replaceFirst("(?<=[0-9][eE]) ", "+"));
-            return Math.abs(seconds) < SECONDS_MAX
-                    ? Optional.of(Math.round(seconds * MILLIS))
-                    : Optional.empty();
+            return Math.abs(seconds) < SECONDS_MAX ? Optional.of(Math.round(seconds * MILLIS)) : Optional.empty();
         } catch (NumberFormatException other) {
             return Optional.empty();
         }

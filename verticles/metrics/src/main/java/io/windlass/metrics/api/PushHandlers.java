@@ -57,21 +57,15 @@ public final class PushHandlers {
      *
      * @param shared has workers of their own, since a push waits for the log
      */
-    public PushHandlers(
-            ApiHandler.Shared shared,
-            Pushgateway gateway,
-            RemoteWrite write,
-            ApiForwarder forwarder) {
+    public PushHandlers(ApiHandler.Shared shared, Pushgateway gateway, RemoteWrite write, ApiForwarder forwarder) {
         this.gateway = gateway;
         this.write = write;
         add(shared, forwarder, "PUT", "Replaces a pushed group", asked -> push(asked, true));
         add(shared, forwarder, "POST", "Replaces metrics of a group", asked -> push(asked, false));
         add(shared, forwarder, "DELETE", "Deletes a pushed group", this::delete);
-        all.add(
-                new ApiHandler(shared, Scope.READ, 0, MetricsHandlers.own(this::list))
-                        .at(
-                                DescribedPath.of("metrics", "GET /v1/pushes", "Lists pushed groups")
-                                        .may("limit", "cursor")));
+        all.add(new ApiHandler(shared, Scope.READ, 0, MetricsHandlers.own(this::list))
+                .at(DescribedPath.of("metrics", "GET /v1/pushes", "Lists pushed groups")
+                        .may("limit", "cursor")));
     }
 
     public List<DescribedHandler> all() {
@@ -79,21 +73,16 @@ public final class PushHandlers {
     }
 
     private void add(
-            ApiHandler.Shared shared,
-            ApiForwarder forwarder,
-            String method,
-            String summary,
-            ApiHandler.Call own) {
+            ApiHandler.Shared shared, ApiForwarder forwarder, String method, String summary, ApiHandler.Call own) {
         boolean hasBody = !method.equals("DELETE");
         ApiHandler.Call call = forwarder.byLeader("push " + method, shared.workers(), plain(own));
         for (String job : List.of("job", "job" + GroupingKey.BASE64)) {
-            DescribedPath path =
-                    DescribedPath.of(
-                                    "metrics",
-                                    method + " /metrics/" + job + "/{group}",
-                                    summary + "; /LABEL/VALUE may follow the job, repeatedly")
-                            .takes(hasBody ? "text/plain" : "")
-                            .answers(hasBody ? OK : ACCEPTED, "");
+            DescribedPath path = DescribedPath.of(
+                            "metrics",
+                            method + " /metrics/" + job + "/{group}",
+                            summary + "; /LABEL/VALUE may follow the job, repeatedly")
+                    .takes(hasBody ? "text/plain" : "")
+                    .answers(hasBody ? OK : ACCEPTED, "");
             DescribedHandler one = new ApiHandler(shared, Scope.WRITE, BODY_BYTES, call).at(path);
             all.add(new DescribedHandler(one.path(), new RestOfPath(job, one.handler())));
         }
@@ -144,12 +133,11 @@ public final class PushHandlers {
         }
         int limit = asked.parameters().limit("limit").orElse(LIMIT);
         Pushgateway.Listed page = gateway.list(asked.tenant(), Long.parseLong(cursor), limit);
-        JsonObject json =
-                JsonObject.of(
-                        "pushes",
-                        new JsonArray(page.groups().stream().map(PushHandlers::shown).toList()),
-                        "next_cursor",
-                        page.next().map(Object::toString).orElse(null));
+        JsonObject json = JsonObject.of(
+                "pushes",
+                new JsonArray(page.groups().stream().map(PushHandlers::shown).toList()),
+                "next_cursor",
+                page.next().map(Object::toString).orElse(null));
         return new ApiAnswer(OK, MediaTypes.JSON, json.toBuffer());
     }
 

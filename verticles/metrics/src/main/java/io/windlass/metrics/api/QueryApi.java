@@ -46,8 +46,7 @@ public final class QueryApi {
      *
      * @param clock milliseconds since 1970
      */
-    public QueryApi(
-            SampleStores stores, MetricMetadata metadata, QueryRoom room, LongSupplier clock) {
+    public QueryApi(SampleStores stores, MetricMetadata metadata, QueryRoom room, LongSupplier clock) {
         this.room = room;
         this.stores = stores;
         this.metadata = metadata;
@@ -59,9 +58,7 @@ public final class QueryApi {
         String query = parameters.needed("query");
         long time = parameters.time("time").orElseGet(clock::getAsLong);
         Engine engine = engine(asked);
-        return answer(
-                asked,
-                budget -> result(engine.instant(query, time, budget), time, parameters, budget));
+        return answer(asked, budget -> result(engine.instant(query, time, budget), time, parameters, budget));
     }
 
     ApiAnswer range(ApiRequest asked) throws IOException {
@@ -75,21 +72,12 @@ public final class QueryApi {
 
         String query = parameters.needed("query");
         Engine engine = engine(asked);
-        return answer(
-                asked,
-                budget ->
-                        result(
-                                engine.range(query, from, to, step, budget),
-                                to,
-                                parameters,
-                                budget));
+        return answer(asked, budget -> result(engine.range(query, from, to, step, budget), to, parameters, budget));
     }
 
-    private static ApiAnswer result(
-            QueryResult all, long time, Parameters parameters, SampleBudget budget)
+    private static ApiAnswer result(QueryResult all, long time, Parameters parameters, SampleBudget budget)
             throws IOException {
-        return ApiEnvelope.result(
-                all.limited(parameters.limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
+        return ApiEnvelope.result(all.limited(parameters.limit("limit").orElse(Integer.MAX_VALUE)), time, budget);
     }
 
     static ApiAnswer format(ApiRequest asked) throws IOException {
@@ -123,20 +111,15 @@ public final class QueryApi {
     ApiAnswer series(ApiRequest asked) throws IOException {
         asked.parameters().needed(MATCH);
         int limit = limit(asked);
-        return answer(
-                asked,
-                budget -> {
-                    Set<Labels> found = new LinkedHashSet<>();
-                    matching(
-                            asked,
-                            budget,
-                            labels -> {
-                                if (found.size() <= limit && found.add(labels)) {
-                                    budget.takeBytes(ITEM_BYTES + labels.bytes());
-                                }
-                            });
-                    return list(found, limit, ApiEnvelope::labels, budget);
-                });
+        return answer(asked, budget -> {
+            Set<Labels> found = new LinkedHashSet<>();
+            matching(asked, budget, labels -> {
+                if (found.size() <= limit && found.add(labels)) {
+                    budget.takeBytes(ITEM_BYTES + labels.bytes());
+                }
+            });
+            return list(found, limit, ApiEnvelope::labels, budget);
+        });
     }
 
     ApiAnswer labelNames(ApiRequest asked) throws IOException {
@@ -149,25 +132,21 @@ public final class QueryApi {
     }
 
     /** Lists the first texts, in order, that {@code texts} takes from the matching series. */
-    private ApiAnswer texts(ApiRequest asked, BiConsumer<Labels, Consumer<String>> texts)
-            throws IOException {
+    private ApiAnswer texts(ApiRequest asked, BiConsumer<Labels, Consumer<String>> texts) throws IOException {
         int limit = limit(asked);
-        return answer(
-                asked,
-                budget -> {
-                    TreeSet<String> found = new TreeSet<>();
-                    Consumer<String> into =
-                            text -> {
-                                if (!text.isEmpty() && found.add(text)) {
-                                    budget.takeBytes(ITEM_BYTES + text.length());
-                                }
-                                if (found.size() - 1 > limit) {
-                                    budget.releaseBytes(ITEM_BYTES + found.pollLast().length());
-                                }
-                            };
-                    matching(asked, budget, labels -> texts.accept(labels, into));
-                    return list(found, limit, JsonGenerator::writeString, budget);
-                });
+        return answer(asked, budget -> {
+            TreeSet<String> found = new TreeSet<>();
+            Consumer<String> into = text -> {
+                if (!text.isEmpty() && found.add(text)) {
+                    budget.takeBytes(ITEM_BYTES + text.length());
+                }
+                if (found.size() - 1 > limit) {
+                    budget.releaseBytes(ITEM_BYTES + found.pollLast().length());
+                }
+            };
+            matching(asked, budget, labels -> texts.accept(labels, into));
+            return list(found, limit, JsonGenerator::writeString, budget);
+        });
     }
 
     private static int limit(ApiRequest asked) {
@@ -179,8 +158,7 @@ public final class QueryApi {
         void write(JsonGenerator json, T value) throws IOException;
     }
 
-    private static <T> ApiAnswer list(Set<T> values, int limit, Item<T> item, SampleBudget budget)
-            throws IOException {
+    private static <T> ApiAnswer list(Set<T> values, int limit, Item<T> item, SampleBudget budget) throws IOException {
         return ApiEnvelope.success(
                 json -> {
                     json.writeStartArray();
@@ -198,8 +176,7 @@ public final class QueryApi {
      * Reads the series that pass one of the selectors and have samples in the time that is asked
      * for.
      */
-    private void matching(ApiRequest asked, SampleBudget budget, Consumer<Labels> reader)
-            throws IOException {
+    private void matching(ApiRequest asked, SampleBudget budget, Consumer<Labels> reader) throws IOException {
         Parameters parameters = asked.parameters();
         long from = parameters.time("start").orElse(Long.MIN_VALUE);
         long to = parameters.time("end").orElse(Long.MAX_VALUE);
@@ -219,26 +196,24 @@ public final class QueryApi {
 
     ApiAnswer metadata(ApiRequest asked) throws IOException {
         Parameters parameters = asked.parameters();
-        Map<String, MetricMetadata.Entry> all =
-                metadata.all(asked.tenant(), parameters.first("metric"));
+        Map<String, MetricMetadata.Entry> all = metadata.all(asked.tenant(), parameters.first("metric"));
         long limit = parameters.limit("limit").orElse(Integer.MAX_VALUE);
-        return ApiEnvelope.success(
-                json -> {
-                    json.writeStartObject();
-                    long left = limit;
-                    for (Map.Entry<String, MetricMetadata.Entry> one : all.entrySet()) {
-                        if (left-- == 0) {
-                            break;
-                        }
-                        json.writeArrayFieldStart(one.getKey());
-                        json.writeStartObject();
-                        json.writeStringField("type", one.getValue().type());
-                        json.writeStringField("help", one.getValue().help());
-                        json.writeStringField("unit", one.getValue().unit());
-                        json.writeEndObject();
-                        json.writeEndArray();
-                    }
-                    json.writeEndObject();
-                });
+        return ApiEnvelope.success(json -> {
+            json.writeStartObject();
+            long left = limit;
+            for (Map.Entry<String, MetricMetadata.Entry> one : all.entrySet()) {
+                if (left-- == 0) {
+                    break;
+                }
+                json.writeArrayFieldStart(one.getKey());
+                json.writeStartObject();
+                json.writeStringField("type", one.getValue().type());
+                json.writeStringField("help", one.getValue().help());
+                json.writeStringField("unit", one.getValue().unit());
+                json.writeEndObject();
+                json.writeEndArray();
+            }
+            json.writeEndObject();
+        });
     }
 }

@@ -14,11 +14,10 @@ record RawParameters(String query, String form, String type, String encoding, St
     static RawParameters of(HttpServerRequest request, byte[] body) {
         String type = Objects.toString(request.getHeader(HttpHeaders.CONTENT_TYPE), "");
         // curl labels every body as a form; only the paths of Prometheus take one.
-        boolean isForm =
-                request.path().startsWith("/api/v1/")
-                        && !request.path().equals("/api/v1/write")
-                        && !request.path().equals(OtlpApi.OF_PROMETHEUS)
-                        && type.toLowerCase(Locale.ROOT).startsWith(FORM);
+        boolean isForm = request.path().startsWith("/api/v1/")
+                && !request.path().equals("/api/v1/write")
+                && !request.path().equals(OtlpApi.OF_PROMETHEUS)
+                && type.toLowerCase(Locale.ROOT).startsWith(FORM);
         return new RawParameters(
                 Objects.toString(request.query(), ""),
                 isForm ? new String(body, StandardCharsets.UTF_8) : "",

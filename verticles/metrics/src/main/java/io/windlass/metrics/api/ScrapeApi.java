@@ -60,8 +60,7 @@ public final class ScrapeApi {
     ApiAnswer put(ApiRequest asked) throws IOException {
         String name = asked.path().get(0);
         if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
-            throw QueryException.badData(
-                    "the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
+            throw QueryException.badData("the name of a scrape job has from 1 to " + NAME_CHARS_MAX + " characters");
         }
         ScrapeJob job = ScrapeJob.read(name, ScrapeJob.sent(asked.body()), Matchers.limit());
         job.config().refuseUnsupported();
@@ -73,12 +72,7 @@ public final class ScrapeApi {
         }
         ScrapeJob.checkTargets(List.of(job));
         refuseUploaded(notes.all(asked.tenant()), name);
-        notes.put(
-                asked.tenant(),
-                asked.version(),
-                name,
-                job.config().node().toString(),
-                job.isShort());
+        notes.put(asked.tenant(), asked.version(), name, job.config().node().toString(), job.isShort());
         follow(asked.tenant());
         return json(single(job));
     }
@@ -101,19 +95,19 @@ public final class ScrapeApi {
         String name = asked.path().get(0);
         Map<String, String> texts = notes.all(asked.tenant());
         boolean isSingle = !name.equals(ScrapeNotes.FILE) && texts.containsKey(name);
-        ObjectNode job = isSingle ? single(name, texts.get(name)) : uploaded(texts).get(name);
+        ObjectNode job =
+                isSingle ? single(name, texts.get(name)) : uploaded(texts).get(name);
         return job == null ? absent("scrape job " + name) : json(job);
     }
 
     ApiAnswer all(ApiRequest asked) throws IOException {
         Map<String, String> texts = notes.all(asked.tenant());
         Map<String, ObjectNode> jobs = uploaded(texts);
-        texts.forEach(
-                (name, text) -> {
-                    if (!name.equals(ScrapeNotes.FILE)) {
-                        jobs.put(name, single(name, text));
-                    }
-                });
+        texts.forEach((name, text) -> {
+            if (!name.equals(ScrapeNotes.FILE)) {
+                jobs.put(name, single(name, text));
+            }
+        });
         NamedPage page = NamedPage.of(jobs.keySet(), asked.parameters()::all);
         return json(JSON.valueToTree(page.body("scrapes", jobs::get)));
     }
@@ -131,8 +125,7 @@ public final class ScrapeApi {
     }
 
     ApiAnswer putFile(ApiRequest asked) throws IOException {
-        PrometheusConfig config =
-                PrometheusConfig.read(ScrapeJob.sent(asked.body()), Matchers.limit());
+        PrometheusConfig config = PrometheusConfig.read(ScrapeJob.sent(asked.body()), Matchers.limit());
         if (!isSet(asked, "skip_unsupported")) {
             config.file().refuseUnsupported();
         }
@@ -144,17 +137,10 @@ public final class ScrapeApi {
         Map<String, String> texts = notes.all(asked.tenant());
         for (ScrapeJob job : config.jobs()) {
             if (texts.containsKey(job.name())) {
-                throw job.config()
-                        .invalid(
-                                "job_name",
-                                "a single job has it: DELETE /v1/scrapes/" + job.name());
+                throw job.config().invalid("job_name", "a single job has it: DELETE /v1/scrapes/" + job.name());
             }
         }
-        notes.putFile(
-                asked.tenant(),
-                asked.version(),
-                config.file().node().toString(),
-                isSet(asked, "dry_run"));
+        notes.putFile(asked.tenant(), asked.version(), config.file().node().toString(), isSet(asked, "dry_run"));
         follow(asked.tenant());
         ObjectNode answer = summary(config);
         List<String> removed = namesInFile(texts);
@@ -174,9 +160,8 @@ public final class ScrapeApi {
         Optional<PrometheusConfig> config = file(notes.all(asked.tenant()));
         return config.isEmpty()
                 ? absent("prometheus.yml")
-                : json(
-                        summary(config.get())
-                                .set("config", Secrets.masked(config.get().file().node())));
+                : json(summary(config.get())
+                        .set("config", Secrets.masked(config.get().file().node())));
     }
 
     ApiAnswer deleteFile(ApiRequest asked) {
@@ -200,9 +185,8 @@ public final class ScrapeApi {
 
     /** The stored file, without the members that were left out: nobody knows their secrets. */
     private static Optional<PrometheusConfig> file(Map<String, String> texts) {
-        Optional<PrometheusConfig> config =
-                Optional.ofNullable(texts.get(ScrapeNotes.FILE))
-                        .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
+        Optional<PrometheusConfig> config = Optional.ofNullable(texts.get(ScrapeNotes.FILE))
+                .map(text -> PrometheusConfig.read(Yaml.read(text), Matchers.limit()));
         config.ifPresent(read -> read.file().hideIgnored());
         return config;
     }
@@ -230,9 +214,7 @@ public final class ScrapeApi {
 
     private static ObjectNode single(ScrapeJob job) {
         List<String> warnings = job.config().warnings();
-        return warnings.isEmpty()
-                ? described(job)
-                : described(job).set("warnings", JSON.valueToTree(warnings));
+        return warnings.isEmpty() ? described(job) : described(job).set("warnings", JSON.valueToTree(warnings));
     }
 
     private static ObjectNode described(ScrapeJob job) {

@@ -87,8 +87,7 @@ public final class SharedRetention {
         if (!isOnLog()) {
             return;
         }
-        for (RetentionRow row :
-                log.entries().lookUp(0, new RetentionRow.ReadAll(stores.tenants()))) {
+        for (RetentionRow row : log.entries().lookUp(0, new RetentionRow.ReadAll(stores.tenants()))) {
             apply(row);
         }
     }
@@ -98,11 +97,7 @@ public final class SharedRetention {
     }
 
     private synchronized void apply(RetentionRow read) throws IOException {
-        RetentionRow row =
-                known.merge(
-                        read.tenant(),
-                        read,
-                        (old, next) -> next.version() > old.version() ? next : old);
+        RetentionRow row = known.merge(read.tenant(), read, (old, next) -> next.version() > old.version() ? next : old);
         Retention wanted = new Retention(row.rawDays(), row.minuteDays(), row.hourDays());
         SampleStore store = stores.of(row.tenant());
         if (!store.isRetentionSet() || !store.retention().equals(wanted)) {
@@ -122,12 +117,7 @@ public final class SharedRetention {
 
     private void submit(int tenant, Retention next, boolean isFirst) {
         log.entries()
-                .retain(
-                        new AlertsCommand.SetRetention(
-                                tenant,
-                                next.rawDays(),
-                                next.minuteDays(),
-                                next.hourDays(),
-                                isFirst));
+                .retain(new AlertsCommand.SetRetention(
+                        tenant, next.rawDays(), next.minuteDays(), next.hourDays(), isFirst));
     }
 }

@@ -44,14 +44,11 @@ public final class StoreApi {
 
     /** The call that sets a retention: on the log, or before format 3 in the file of each node. */
     ApiHandler.Call putRetention(ApiForwarder nodes) {
-        ApiHandler.Call inFiles =
-                nodes.byAll(
-                        "retention",
-                        asked -> {
-                            Retention next = wanted(asked);
-                            stores.of(asked.tenant()).retention(next);
-                            return described(next);
-                        });
+        ApiHandler.Call inFiles = nodes.byAll("retention", asked -> {
+            Retention next = wanted(asked);
+            stores.of(asked.tenant()).retention(next);
+            return described(next);
+        });
         Consumer<ApiRequest> announce = nodes.toOthers("follow retention", this::retention);
         return asked -> {
             if (!shared.isOnLog()) {
@@ -74,8 +71,7 @@ public final class StoreApi {
         JsonNode body = body(asked);
         for (Map.Entry<String, JsonNode> member : body.properties()) {
             if (!RETENTION.contains(member.getKey())) {
-                throw QueryException.badData(
-                        "the retention has no member " + member.getKey() + ", only " + RETENTION);
+                throw QueryException.badData("the retention has no member " + member.getKey() + ", only " + RETENTION);
             }
         }
         // The default keeps raw samples as long as anything is kept.
@@ -129,16 +125,10 @@ public final class StoreApi {
         node.putArray("metrics");
         node.putArray("labels");
         for (Cardinality.Count metric : cardinality.metrics(limit)) {
-            node.withArray("metrics")
-                    .addObject()
-                    .put("name", metric.name())
-                    .put("series", metric.count());
+            node.withArray("metrics").addObject().put("name", metric.name()).put("series", metric.count());
         }
         for (Cardinality.Count label : cardinality.labels(limit)) {
-            node.withArray("labels")
-                    .addObject()
-                    .put("name", label.name())
-                    .put("values", label.count());
+            node.withArray("labels").addObject().put("name", label.name()).put("values", label.count());
         }
         return ScrapeApi.json(node);
     }
@@ -158,17 +148,16 @@ public final class StoreApi {
 
     /** The build information by which tools detect the server. */
     static ApiAnswer build(String version) throws IOException {
-        return ApiEnvelope.success(
-                json -> {
-                    json.writeStartObject();
-                    // Grafana chooses its requests by the version of Prometheus.
-                    json.writeStringField("version", "3.0.0");
-                    json.writeStringField("revision", version);
-                    json.writeStringField("branch", "windlass");
-                    json.writeStringField("buildUser", "");
-                    json.writeStringField("buildDate", "");
-                    json.writeStringField("goVersion", "");
-                    json.writeEndObject();
-                });
+        return ApiEnvelope.success(json -> {
+            json.writeStartObject();
+            // Grafana chooses its requests by the version of Prometheus.
+            json.writeStringField("version", "3.0.0");
+            json.writeStringField("revision", version);
+            json.writeStringField("branch", "windlass");
+            json.writeStringField("buildUser", "");
+            json.writeStringField("buildDate", "");
+            json.writeStringField("goVersion", "");
+            json.writeEndObject();
+        });
     }
 }

@@ -20,34 +20,31 @@ record TargetsApi(Scrapes scrapes) {
 
     ApiAnswer pools(ApiRequest asked) throws IOException {
         List<Status> pools = scrapes.pools(asked.tenant());
-        return ApiEnvelope.success(
-                json -> {
-                    json.writeStartObject();
-                    json.writeArrayFieldStart("scrapePools");
-                    for (String name :
-                            pools.stream().map(Status::name).distinct().sorted().toList()) {
-                        json.writeString(name);
-                    }
-                    json.writeEndArray();
-                    json.writeEndObject();
-                });
+        return ApiEnvelope.success(json -> {
+            json.writeStartObject();
+            json.writeArrayFieldStart("scrapePools");
+            for (String name :
+                    pools.stream().map(Status::name).distinct().sorted().toList()) {
+                json.writeString(name);
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        });
     }
 
     ApiAnswer targets(ApiRequest asked) throws IOException {
         Optional<String> name = asked.parameters().first("scrapePool");
         String state = asked.parameters().first("state").orElse("any").toLowerCase(Locale.ROOT);
-        List<Status> pools =
-                scrapes.pools(asked.tenant()).stream()
-                        .filter(pool -> name.orElse(pool.name()).equals(pool.name()))
-                        .toList();
-        return ApiEnvelope.success(
-                json -> {
-                    json.writeStartObject();
-                    active(json, state.matches("any|active") ? pools : List.of());
-                    dropped(json, state.matches("any|dropped") ? pools : List.of());
-                    errors(json, pools);
-                    json.writeEndObject();
-                });
+        List<Status> pools = scrapes.pools(asked.tenant()).stream()
+                .filter(pool -> name.orElse(pool.name()).equals(pool.name()))
+                .toList();
+        return ApiEnvelope.success(json -> {
+            json.writeStartObject();
+            active(json, state.matches("any|active") ? pools : List.of());
+            dropped(json, state.matches("any|dropped") ? pools : List.of());
+            errors(json, pools);
+            json.writeEndObject();
+        });
     }
 
     private static void active(JsonGenerator json, List<Status> pools) throws IOException {
@@ -93,8 +90,7 @@ record TargetsApi(Scrapes scrapes) {
         json.writeEndArray();
     }
 
-    private static void target(JsonGenerator json, Target target, Scraper.State state)
-            throws IOException {
+    private static void target(JsonGenerator json, Target target, Scraper.State state) throws IOException {
         json.writeStartObject();
         json.writeFieldName("discoveredLabels");
         ApiEnvelope.labels(json, target.discovered());

@@ -46,14 +46,11 @@ public final class Workers {
         boolean isLong = waiting.incrementAndGet() > WAITING_MAX;
         boolean isLarge = waitingBytes.addAndGet(bytes) > bytesMax;
         Future<ApiAnswer> answer =
-                isLong || isLarge
-                        ? answer(ApiEnvelope::busy)
-                        : threads.executeBlocking(() -> attempt(work), false);
-        return answer.andThen(
-                done -> {
-                    waiting.decrementAndGet();
-                    waitingBytes.addAndGet(-bytes);
-                });
+                isLong || isLarge ? answer(ApiEnvelope::busy) : threads.executeBlocking(() -> attempt(work), false);
+        return answer.andThen(done -> {
+            waiting.decrementAndGet();
+            waitingBytes.addAndGet(-bytes);
+        });
     }
 
     private static ApiAnswer attempt(Callable<ApiAnswer> work) throws Exception {

@@ -21,8 +21,7 @@ record WriteApi(RemoteWrite write) implements ApiHandler.Call {
     @Override
     public ApiAnswer answer(ApiRequest asked) throws IOException {
         if (asked.parameters().header(Parameters.TYPE).contains("io.prometheus.write.v2.")) {
-            return ApiAnswer.text(
-                    UNSUPPORTED_TYPE, "this is remote_write 2.0: have the sender use 1.0");
+            return ApiAnswer.text(UNSUPPORTED_TYPE, "this is remote_write 2.0: have the sender use 1.0");
         }
         try {
             return write.store(asked.tenant(), asked.body())
@@ -34,7 +33,6 @@ record WriteApi(RemoteWrite write) implements ApiHandler.Call {
     }
 
     static ApiAnswer refused(NoRoomException full) {
-        return ApiAnswer.text(
-                full.isOfDisk() ? INSUFFICIENT_STORAGE : UNAVAILABLE, full.getMessage());
+        return ApiAnswer.text(full.isOfDisk() ? INSUFFICIENT_STORAGE : UNAVAILABLE, full.getMessage());
     }
 }

@@ -35,8 +35,7 @@ public final class AlertingException extends RuntimeException {
     public static AlertingException of(Answer refusal) {
         Problem problem = Problem.of(refusal);
         return new AlertingException(
-                problem.status(),
-                refusal instanceof Rejected ? problem.kind().title() : problem.detail());
+                problem.status(), refusal instanceof Rejected ? problem.kind().title() : problem.detail());
     }
 
     public int status() {

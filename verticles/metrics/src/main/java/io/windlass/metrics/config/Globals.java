@@ -15,9 +15,7 @@ public record Globals(Map<String, String> externalLabels, OptionalLong evaluatio
         Map<String, String> labels = global.textsByName("external_labels");
         labels.values().removeIf(String::isEmpty);
         long interval =
-                global.duration("evaluation_interval")
-                        .filter(set -> set > 0)
-                        .orElse(EVALUATION_MILLIS);
+                global.duration("evaluation_interval").filter(set -> set > 0).orElse(EVALUATION_MILLIS);
         return new Globals(labels, OptionalLong.of(interval));
     }
 

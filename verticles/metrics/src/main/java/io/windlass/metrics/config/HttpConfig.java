@@ -20,23 +20,22 @@ public final class HttpConfig {
     private static final Pattern TOKEN = Pattern.compile("[\\w!#$%&'*+.^`|~-]+");
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x08\\x0A-\\x1F\\x7F]");
     private static final List<String> VERSIONS = List.of("TLS10", "TLS11", "TLS12", "TLS13");
-    private static final Set<String> RESERVED =
-            Set.of(
-                    "authorization",
-                    "host",
-                    "content-encoding",
-                    "content-length",
-                    "content-type",
-                    "transfer-encoding",
-                    "upgrade",
-                    "user-agent",
-                    "connection",
-                    "keep-alive",
-                    "proxy-authenticate",
-                    "proxy-authorization",
-                    "www-authenticate",
-                    "accept-encoding",
-                    "x-prometheus-scrape-timeout-seconds");
+    private static final Set<String> RESERVED = Set.of(
+            "authorization",
+            "host",
+            "content-encoding",
+            "content-length",
+            "content-type",
+            "transfer-encoding",
+            "upgrade",
+            "user-agent",
+            "connection",
+            "keep-alive",
+            "proxy-authenticate",
+            "proxy-authorization",
+            "www-authenticate",
+            "accept-encoding",
+            "x-prometheus-scrape-timeout-seconds");
 
     private HttpConfig() {}
 
@@ -100,14 +99,16 @@ public final class HttpConfig {
         }
         if (logins.size() > 1) {
             throw config.invalid(
-                    "authorization",
-                    "give only one of basic_auth, authorization, bearer_token and oauth2");
+                    "authorization", "give only one of basic_auth, authorization, bearer_token and oauth2");
         }
         return logins.stream().findFirst();
     }
 
     private static Login credentials(Section given) {
-        String type = given.text("type").filter(text -> !text.isBlank()).orElse("Bearer").strip();
+        String type = given.text("type")
+                .filter(text -> !text.isBlank())
+                .orElse("Bearer")
+                .strip();
         if (!TOKEN.matcher(type).matches() || type.equalsIgnoreCase("basic")) {
             throw given.invalid("type", "it has to be a word such as Bearer; or use basic_auth");
         }
@@ -128,13 +129,12 @@ public final class HttpConfig {
         if (!grant.has("client_id")) {
             throw grant.invalid("client_id", "it is missing");
         }
-        Login login =
-                new HttpOptions.ClientGrant(
-                        url(grant, "token_url"),
-                        Secret.of(grant.text("client_id").orElseThrow()),
-                        secret(grant, "client_secret"),
-                        parameters,
-                        tls(grant.section("tls_config")));
+        Login login = new HttpOptions.ClientGrant(
+                url(grant, "token_url"),
+                Secret.of(grant.text("client_id").orElseThrow()),
+                secret(grant, "client_secret"),
+                parameters,
+                tls(grant.section("tls_config")));
         grant.end();
         return login;
     }
@@ -142,8 +142,7 @@ public final class HttpConfig {
     private static List<Header> headers(Section all) {
         List<Header> headers = new ArrayList<>();
         for (String name : all.names()) {
-            if (!TOKEN.matcher(name).matches()
-                    || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+            if (!TOKEN.matcher(name).matches() || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
                 throw all.invalid(name, "this header cannot be set");
             }
             Section header = all.section(name);
@@ -177,14 +176,13 @@ public final class HttpConfig {
         if (last < first) {
             throw config.invalid("max_version", "it has to be TLS12, min_version or later");
         }
-        Tls tls =
-                new Tls(
-                        pem(config, "ca"),
-                        certificate,
-                        key,
-                        serverName,
-                        config.flag("insecure_skip_verify", false),
-                        Tls.USUAL.protocols().subList(first, last + 1));
+        Tls tls = new Tls(
+                pem(config, "ca"),
+                certificate,
+                key,
+                serverName,
+                config.flag("insecure_skip_verify", false),
+                Tls.USUAL.protocols().subList(first, last + 1));
         config.end();
         return tls;
     }

@@ -18,15 +18,13 @@ import java.util.Map;
 /** Records and trees as JSON and YAML. */
 public final class Json {
 
-    public static final ObjectMapper MAPPER =
-            JsonMapper.builder()
-                    .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                    .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-                    .defaultPropertyInclusion(
-                            JsonInclude.Value.construct(
-                                    JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-                    .build();
+    public static final ObjectMapper MAPPER = JsonMapper.builder()
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .defaultPropertyInclusion(
+                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+            .build();
 
     private Json() {}
 
@@ -66,21 +64,18 @@ public final class Json {
         } catch (UnrecognizedPropertyException unknown) {
             throw unknown(unknown.getPropertyName(), unknown.getKnownPropertyIds());
         } catch (IOException malformed) {
-            throw AlertingException.invalid(
-                    "the body cannot be read: "
-                            + malformed.getMessage().lines().findFirst().orElse(""));
+            throw AlertingException.invalid("the body cannot be read: "
+                    + malformed.getMessage().lines().findFirst().orElse(""));
         }
     }
 
     /** Refuses a member of {@code object} that is not among {@code known}. */
     public static void checkMembers(JsonNode object, List<String> known) {
-        object.fieldNames()
-                .forEachRemaining(
-                        name -> {
-                            if (!known.contains(name)) {
-                                throw unknown(name, known);
-                            }
-                        });
+        object.fieldNames().forEachRemaining(name -> {
+            if (!known.contains(name)) {
+                throw unknown(name, known);
+            }
+        });
     }
 
     private static AlertingException unknown(String name, Collection<?> known) {
@@ -104,7 +99,8 @@ public final class Json {
     /** The members of an object as texts. */
     public static Map<String, String> texts(JsonNode object) {
         Map<String, String> texts = new LinkedHashMap<>();
-        object.properties().forEach(one -> texts.put(one.getKey(), one.getValue().asText("")));
+        object.properties()
+                .forEach(one -> texts.put(one.getKey(), one.getValue().asText("")));
         return texts;
     }
 }

@@ -13,19 +13,16 @@ import java.util.function.Function;
 public record NamedPage(List<String> names, Optional<String> next) {
     /** The page of {@code all} that the parameters {@code limit} and {@code cursor} select. */
     public static NamedPage of(Collection<String> all, Function<String, List<String>> parameters) {
-        Optional<Long> wanted =
-                parameters.apply("limit").stream()
-                        .findFirst()
-                        .map(text -> PlainText.whole(text).orElse(0L));
+        Optional<Long> wanted = parameters.apply("limit").stream()
+                .findFirst()
+                .map(text -> PlainText.whole(text).orElse(0L));
         if (wanted.filter(limit -> limit < 1 || limit > 1_000).isPresent()) {
             throw AlertingException.invalid("limit must be a whole number from 1 to 1000");
         }
         int limit = wanted.map(Long::intValue).orElse(all.size());
         Optional<String> cursor = parameters.apply("cursor").stream().findFirst();
-        List<String> first =
-                Pages.<String>first(all::forEach, name -> name, Optional.empty(), cursor, limit);
-        return new NamedPage(
-                first.stream().limit(limit).toList(), Pages.next(first, limit, name -> name));
+        List<String> first = Pages.<String>first(all::forEach, name -> name, Optional.empty(), cursor, limit);
+        return new NamedPage(first.stream().limit(limit).toList(), Pages.next(first, limit, name -> name));
     }
 
     /** The body of an answer that has {@code items} as its {@code member}. */

@@ -29,8 +29,7 @@ public final class Secrets {
     private static JsonNode masked(JsonNode node, boolean isSecret) {
         if (node.isObject()) {
             ObjectNode copy = JsonNodeFactory.instance.objectNode();
-            node.properties()
-                    .forEach(one -> copy.set(one.getKey(), member(one.getKey(), one.getValue())));
+            node.properties().forEach(one -> copy.set(one.getKey(), member(one.getKey(), one.getValue())));
             return copy;
         }
         if (node.isArray()) {

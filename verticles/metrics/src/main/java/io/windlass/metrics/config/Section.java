@@ -38,8 +38,7 @@ public final class Section {
 
     private Section(JsonNode node, String path, Notes notes) {
         if (!node.isObject() && isGiven(node)) {
-            throw QueryException.badData(
-                    (path.isEmpty() ? "the body" : path) + " has to be an object");
+            throw QueryException.badData((path.isEmpty() ? "the body" : path) + " has to be an object");
         }
         this.node = node;
         this.path = path;

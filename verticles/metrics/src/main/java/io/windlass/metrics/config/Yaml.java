@@ -29,8 +29,7 @@ public final class Yaml {
     private static final int DEPTH_MAX = 50;
     private static final Pattern NUMBER = Pattern.compile("0|-?[1-9]\\d{0,17}");
 
-    private static final ObjectReader STRICT =
-            Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
+    private static final ObjectReader STRICT = Json.MAPPER.reader().with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
 
     /** Bounds the size of the tree, which aliases could multiply. */
     private int charsLeft = 4 << 20;
@@ -74,20 +73,12 @@ public final class Yaml {
             return root == null ? Json.MAPPER.missingNode() : tree(root, 0);
         } catch (MarkedYAMLException malformed) {
             // Its message quotes the line, which may hold a secret.
-            var place =
-                    malformed.getContextMark() == null
-                            ? malformed.getProblemMark()
-                            : malformed.getContextMark();
-            throw AlertingException.invalid(
-                    "the text is not valid YAML or JSON: %s, from line %d, column %d on"
-                            .formatted(
-                                    malformed.getProblem(),
-                                    place.getLine() + 1,
-                                    place.getColumn() + 1));
+            var place = malformed.getContextMark() == null ? malformed.getProblemMark() : malformed.getContextMark();
+            throw AlertingException.invalid("the text is not valid YAML or JSON: %s, from line %d, column %d on"
+                    .formatted(malformed.getProblem(), place.getLine() + 1, place.getColumn() + 1));
         } catch (YAMLException malformed) {
-            throw AlertingException.invalid(
-                    "the text is not valid YAML or JSON: "
-                            + malformed.getMessage().replaceAll("\\s+", " ").strip());
+            throw AlertingException.invalid("the text is not valid YAML or JSON: "
+                    + malformed.getMessage().replaceAll("\\s+", " ").strip());
         }
     }
 
@@ -128,8 +119,7 @@ public final class Yaml {
                 continue;
             }
             for (JsonNode merged : value.isArray() ? value : List.of(value)) {
-                merged.properties()
-                        .forEach(one -> object.putIfAbsent(one.getKey(), one.getValue()));
+                merged.properties().forEach(one -> object.putIfAbsent(one.getKey(), one.getValue()));
             }
         }
         return object;

@@ -22,11 +22,8 @@ import java.util.regex.Pattern;
  */
 public final class Exposition {
     private static final Pattern ABOUT =
-            Pattern.compile(
-                    "(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+"
-                            + "(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+            Pattern.compile("(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+" + "(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final double MILLIS = 1_000;
 
     private final String text;
@@ -200,8 +197,7 @@ public final class Exposition {
      */
     public static void normalize(String type, Map<String, String> labels) {
         if (type.equals("histogram") || type.equals("summary")) {
-            labels.computeIfPresent(
-                    type.equals("histogram") ? "le" : "quantile", (name, value) -> normal(value));
+            labels.computeIfPresent(type.equals("histogram") ? "le" : "quantile", (name, value) -> normal(value));
         }
     }
 

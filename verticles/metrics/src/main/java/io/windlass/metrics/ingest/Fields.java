@@ -107,12 +107,11 @@ public final class Fields {
     /** The bits of repeated numbers, packed or not; empty if there are more than {@code most}. */
     public Optional<List<Long>> numbers(int field, int type, int most) {
         List<Long> all = new ArrayList<>();
-        LongConsumer add =
-                value -> {
-                    if (all.size() <= most) {
-                        all.add(value);
-                    }
-                };
+        LongConsumer add = value -> {
+            if (all.size() <= most) {
+                all.add(value);
+            }
+        };
         WireReader in = reader();
         while (in.hasNext()) {
             int tag = in.tag();

@@ -32,12 +32,8 @@ public final class KafkaSamples implements SampleTopic {
     @Override
     public List<Message> poll() {
         List<Message> messages = new ArrayList<>();
-        for (ConsumerRecord<byte[], byte[]> record :
-                connected().poll(Duration.ofMillis(WAIT_MILLIS))) {
-            messages.add(
-                    new Message(
-                            record.value() == null ? new byte[0] : record.value(),
-                            record.timestamp()));
+        for (ConsumerRecord<byte[], byte[]> record : connected().poll(Duration.ofMillis(WAIT_MILLIS))) {
+            messages.add(new Message(record.value() == null ? new byte[0] : record.value(), record.timestamp()));
         }
         return messages;
     }
@@ -54,24 +50,17 @@ public final class KafkaSamples implements SampleTopic {
 
     private KafkaConsumer<byte[], byte[]> connected() {
         if (consumer.isEmpty()) {
-            Map<String, Object> options =
-                    new HashMap<>(
-                            settings.client(
-                                    Map.of(
-                                            "group.id",
-                                            GROUP,
-                                            "auto.offset.reset",
-                                            "earliest",
-                                            "enable.auto.commit",
-                                            "false",
-                                            "session.timeout.ms",
-                                            "10000")));
+            Map<String, Object> options = new HashMap<>(settings.client(Map.of(
+                    "group.id",
+                    GROUP,
+                    "auto.offset.reset",
+                    "earliest",
+                    "enable.auto.commit",
+                    "false",
+                    "session.timeout.ms",
+                    "10000")));
             consumer =
-                    Optional.of(
-                            new KafkaConsumer<>(
-                                    options,
-                                    new ByteArrayDeserializer(),
-                                    new ByteArrayDeserializer()));
+                    Optional.of(new KafkaConsumer<>(options, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
             consumer.get().subscribe(List.of(settings.topic()));
         }
         return consumer.get();

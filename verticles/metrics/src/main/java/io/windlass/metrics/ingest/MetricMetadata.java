@@ -49,9 +49,7 @@ public final class MetricMetadata {
     public synchronized void put(int tenant, String metric, Entry entry) {
         Map<String, Entry> all = tenants.computeIfAbsent(tenant, any -> new TreeMap<>());
         boolean hasRoom = all.size() < METRICS_MAX || all.containsKey(metric);
-        long more =
-                bytes(metric, entry)
-                        - (all.containsKey(metric) ? bytes(metric, all.get(metric)) : 0);
+        long more = bytes(metric, entry) - (all.containsKey(metric) ? bytes(metric, all.get(metric)) : 0);
         MemoryPool share = memory.ofTenant(tenant);
         if (hasRoom && metric.length() <= NAME_CHARS_MAX && more <= Math.max(0, share.free())) {
             share.acquire(more);

@@ -46,14 +46,14 @@ public final class QueueSamples implements SampleTopic {
 
     @Override
     public List<Message> poll() throws IOException {
-        Document request =
-                out -> {
-                    out.text("member", member);
-                    out.texts("topics", List.of(topic));
-                    out.number("wait_ms", WAIT_MILLIS);
-                };
+        Document request = out -> {
+            out.text("member", member);
+            out.texts("topics", List.of(topic));
+            out.number("wait_ms", WAIT_MILLIS);
+        };
         List<JsonMembers> messages = call("poll", request).objects("messages");
-        receipts = messages.stream().map(one -> one.text("receipt").orElseThrow()).toList();
+        receipts =
+                messages.stream().map(one -> one.text("receipt").orElseThrow()).toList();
         return messages.stream().map(QueueSamples::message).toList();
     }
 
@@ -61,9 +61,7 @@ public final class QueueSamples implements SampleTopic {
         String value = message.text("value").orElse("");
         boolean isBase64 = message.text("encoding").equals(Optional.of("base64"));
         return new Message(
-                isBase64
-                        ? Base64.getDecoder().decode(value)
-                        : value.getBytes(StandardCharsets.UTF_8),
+                isBase64 ? Base64.getDecoder().decode(value) : value.getBytes(StandardCharsets.UTF_8),
                 Instant.parse(message.text("time").orElseThrow()).toEpochMilli());
     }
 
@@ -79,14 +77,11 @@ public final class QueueSamples implements SampleTopic {
     }
 
     private JsonMembers call(String verb, Document body) throws IOException {
-        NodeCall call =
-                new NodeCall(TopicReader.TENANT, "POST /v1/groups/" + GROUP + "/" + verb, body);
+        NodeCall call = new NodeCall(TopicReader.TENANT, "POST /v1/groups/" + GROUP + "/" + verb, body);
         CompletableFuture<CallResult> answer = new CompletableFuture<>();
         context.runOnContext(begin -> node.send(call, answer::complete));
-        CallResult result =
-                answer.completeOnTimeout(
-                                CallResult.failed("no answer"), TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .join();
+        CallResult result = answer.completeOnTimeout(CallResult.failed("no answer"), TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
         if (!result.isSuccess()) {
             throw new IOException(result.members().text("detail").orElseGet(result::words));
         }

@@ -52,10 +52,7 @@ public final class RemoteWrite {
         return refusal(
                 store,
                 WriteRequest.store(
-                        message,
-                        store.batch(arrival),
-                        one -> metadata.read(tenant, one),
-                        slice -> add(store, slice)));
+                        message, store.batch(arrival), one -> metadata.read(tenant, one), slice -> add(store, slice)));
     }
 
     /** Stores a batch; returns the reason if some samples were refused. */
@@ -74,8 +71,7 @@ public final class RemoteWrite {
      *
      * @throws NoRoomException if they have to be sent again
      */
-    public Refused store(int tenant, Arrival arrival, Consumer<SampleBatch> reader)
-            throws IOException {
+    public Refused store(int tenant, Arrival arrival, Consumer<SampleBatch> reader) throws IOException {
         SampleStore store = stores.of(tenant);
         store.checkRoom();
         SampleBatch batch = store.batch(arrival);
@@ -104,10 +100,9 @@ public final class RemoteWrite {
             return Optional.of(store.cardinality().refusal());
         }
         if (outcome.outside() > 0) {
-            return Optional.of(
-                    outcome.outside()
-                            + " samples are older than the retention, or more than an hour ahead:"
-                            + " check the sender's clock");
+            return Optional.of(outcome.outside()
+                    + " samples are older than the retention, or more than an hour ahead:"
+                    + " check the sender's clock");
         }
         return Optional.empty();
     }

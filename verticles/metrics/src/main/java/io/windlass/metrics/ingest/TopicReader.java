@@ -47,9 +47,7 @@ public final class TopicReader {
         String name = "the metrics topic " + topic.name();
         this.worker = vertx.createSharedWorkerExecutor("samples-topic-" + topic.name(), 1);
         this.reading = new EngineStatus(name + " cannot be read", name + " is read again");
-        this.storing =
-                new EngineStatus(
-                        name + " has samples that are skipped", name + " has valid samples again");
+        this.storing = new EngineStatus(name + " has samples that are skipped", name + " has valid samples again");
     }
 
     /** Reads until {@link #stop}, and pauses while this node keeps no samples. */
@@ -62,16 +60,14 @@ public final class TopicReader {
             return;
         }
         worker.executeBlocking(this::turn, false)
-                .onSuccess(
-                        done -> {
-                            reading.succeeded();
-                            runWhile(isHolder);
-                        })
-                .onFailure(
-                        failure -> {
-                            reading.failed(failure);
-                            vertx.setTimer(RETRY_MILLIS, timer -> runWhile(isHolder));
-                        });
+                .onSuccess(done -> {
+                    reading.succeeded();
+                    runWhile(isHolder);
+                })
+                .onFailure(failure -> {
+                    reading.failed(failure);
+                    vertx.setTimer(RETRY_MILLIS, timer -> runWhile(isHolder));
+                });
     }
 
     /** Finishes the current messages and leaves the topic. */
@@ -106,10 +102,9 @@ public final class TopicReader {
         stores.of(TENANT).checkRoom();
         try (Arrival arrival = stores.room().arrival(TENANT)) {
             Optional<byte[]> request = decompressed(message.value(), arrival);
-            Optional<String> refusal =
-                    request.isPresent()
-                            ? write.store(TENANT, request.get(), arrival)
-                            : write.store(TENANT, readText(message, arrival));
+            Optional<String> refusal = request.isPresent()
+                    ? write.store(TENANT, request.get(), arrival)
+                    : write.store(TENANT, readText(message, arrival));
             refusal.map(WireException::new).ifPresentOrElse(storing::failed, storing::succeeded);
         } catch (WireException malformed) {
             storing.failed(malformed);
@@ -127,11 +122,10 @@ public final class TopicReader {
     private SampleBatch readText(SampleTopic.Message message, Arrival arrival) throws IOException {
         arrival.take((long) Character.BYTES * message.value().length);
         SampleBatch batch = stores.of(TENANT).batch(arrival);
-        Exposition.Reader reader =
-                (series, value, timeMillis) -> {
-                    batch.series(Exposition.labels(series));
-                    batch.add(timeMillis < 0 ? message.timeMillis() : timeMillis, value);
-                };
+        Exposition.Reader reader = (series, value, timeMillis) -> {
+            batch.series(Exposition.labels(series));
+            batch.add(timeMillis < 0 ? message.timeMillis() : timeMillis, value);
+        };
         new Exposition(new String(message.value(), StandardCharsets.UTF_8), "", reader).read();
         return batch;
     }

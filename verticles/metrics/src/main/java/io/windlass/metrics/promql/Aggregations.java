@@ -19,10 +19,9 @@ final class Aggregations {
         this.aggregation = aggregation;
         this.context = context;
         List<String> labels = aggregation.labels();
-        this.kept =
-                aggregation.without()
-                        ? name -> !labels.contains(name) && !name.equals(Labels.METRIC)
-                        : labels::contains;
+        this.kept = aggregation.without()
+                ? name -> !labels.contains(name) && !name.equals(Labels.METRIC)
+                : labels::contains;
     }
 
     /** The labels of the group that a column belongs to. */
@@ -42,19 +41,14 @@ final class Aggregations {
     List<Column> quantile(List<Column> columns, double[] parameters) {
         warnOfShares(parameters);
         List<Column> results = new ArrayList<>();
-        groups(columns)
-                .forEach(
-                        (labels, group) -> {
-                            context.budget().checkTime();
-                            boolean unnamed = group.stream().anyMatch(Column::unnamed);
-                            results.add(
-                                    new Column(
-                                            labels,
-                                            unnamed,
-                                            quantiles(
-                                                    group.stream().map(this::comparable).toList(),
-                                                    parameters)));
-                        });
+        groups(columns).forEach((labels, group) -> {
+            context.budget().checkTime();
+            boolean unnamed = group.stream().anyMatch(Column::unnamed);
+            results.add(new Column(
+                    labels,
+                    unnamed,
+                    quantiles(group.stream().map(this::comparable).toList(), parameters)));
+        });
         return results;
     }
 
@@ -78,8 +72,7 @@ final class Aggregations {
                     present[count++] = column.values()[step];
                 }
             }
-            results[step] =
-                    count == 0 ? Column.ABSENT : Quantiles.of(parameters[step], present, count);
+            results[step] = count == 0 ? Column.ABSENT : Quantiles.of(parameters[step], present, count);
         }
         return results;
     }
@@ -90,8 +83,7 @@ final class Aggregations {
             return column;
         }
         context.histograms().ignored(aggregation);
-        return new Column(
-                column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
+        return new Column(column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
     }
 
     /** The columns with only those values that are chosen at their step. */
@@ -113,22 +105,18 @@ final class Aggregations {
             throw QueryException.execution("invalid label name " + Escapes.quoted(label));
         }
         Map<Labels, double[]> counts = new LinkedHashMap<>();
-        groups(columns)
-                .forEach(
-                        (labels, group) -> {
-                            for (Column column : group) {
-                                count(column, labels.keep(n -> !n.equals(label)), label, counts);
-                            }
-                        });
+        groups(columns).forEach((labels, group) -> {
+            for (Column column : group) {
+                count(column, labels.keep(n -> !n.equals(label)), label, counts);
+            }
+        });
         List<Column> results = new ArrayList<>();
         counts.forEach((labels, values) -> results.add(new Column(labels, values)));
         return results;
     }
 
     private String text(double value) {
-        return NativeHistograms.is(value)
-                ? context.histograms().get(value).toString()
-                : Numbers.plain(value);
+        return NativeHistograms.is(value) ? context.histograms().get(value).toString() : Numbers.plain(value);
     }
 
     private void count(Column column, Labels labels, String label, Map<Labels, double[]> counts) {

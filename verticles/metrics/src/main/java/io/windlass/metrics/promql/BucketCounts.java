@@ -37,9 +37,7 @@ public final class BucketCounts {
      * @param counts none of them 0
      */
     public static BucketCounts of(int[] indexes, double[] counts, int size) {
-        return size == 0
-                ? NONE
-                : new BucketCounts(Arrays.copyOf(indexes, size), Arrays.copyOf(counts, size));
+        return size == 0 ? NONE : new BucketCounts(Arrays.copyOf(indexes, size), Arrays.copyOf(counts, size));
     }
 
     public int size() {

@@ -17,10 +17,9 @@ import java.util.Optional;
  */
 final class Buckets {
     private static final String UPPER = "le";
-    private static final String FIXED =
-            "input to histogram_quantile needed to be fixed for monotonicity (see https://"
-                    + "prometheus.io/docs/prometheus/latest/querying/functions/"
-                    + "#histogram_quantile)";
+    private static final String FIXED = "input to histogram_quantile needed to be fixed for monotonicity (see https://"
+            + "prometheus.io/docs/prometheus/latest/querying/functions/"
+            + "#histogram_quantile)";
 
     /** The relative difference between two bucket counts that is taken as a rounding error. */
     private static final double ROUNDING = 1e-12;
@@ -136,11 +135,7 @@ final class Buckets {
 
     private void informOfNans(String function, String consequence, String metric) {
         remarks.inform(
-                "input to histogram_"
-                        + function
-                        + " has NaN observations, "
-                        + consequence
-                        + Remarks.naming(metric),
+                "input to histogram_" + function + " has NaN observations, " + consequence + Remarks.naming(metric),
                 parameterStart);
     }
 
@@ -157,8 +152,7 @@ final class Buckets {
             }
             double upper = Numbers.parse(labels.get(UPPER));
             if (!Double.isNaN(upper)) {
-                groups.computeIfAbsent(
-                                labels.keep(name -> !name.equals(UPPER)), first -> new Group())
+                groups.computeIfAbsent(labels.keep(name -> !name.equals(UPPER)), first -> new Group())
                         .buckets
                         .add(new Bucket(upper, column));
             } else if (Arrays.stream(column.values()).anyMatch(Buckets::isFloat)) {
@@ -172,36 +166,26 @@ final class Buckets {
         return groups;
     }
 
-    private List<Column> each(
-            List<Column> columns, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
+    private List<Column> each(List<Column> columns, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
         List<Column> results = new ArrayList<>();
-        groups(columns)
-                .forEach(
-                        (labels, group) -> {
-                            context.budget().checkTime();
-                            results.add(
-                                    new Column(
-                                            labels,
-                                            answers(labels.metric(), group, ofClassic, ofNative)));
-                        });
+        groups(columns).forEach((labels, group) -> {
+            context.budget().checkTime();
+            results.add(new Column(labels, answers(labels.metric(), group, ofClassic, ofNative)));
+        });
         results.removeIf(Column::isEmpty);
         return context.columns().unnamed(results);
     }
 
-    private double[] answers(
-            String metric, Group group, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
+    private double[] answers(String metric, Group group, Answer<Classic> ofClassic, Answer<Histogram> ofNative) {
         group.buckets.sort(Comparator.comparingDouble(Bucket::upper));
         double[] results = Column.absent(grid.count());
         Classic classic = new Classic(group.buckets.size());
         for (int step = 0; step < results.length; step++) {
             classic.read(group.buckets, step);
-            double mark =
-                    group.whole.isPresent() ? group.whole.get().values()[step] : Column.ABSENT;
+            double mark = group.whole.isPresent() ? group.whole.get().values()[step] : Column.ABSENT;
             if (NativeHistograms.is(mark) && classic.size > 0) {
                 remarks.warn(
-                        "vector contains a mix of classic and native histograms"
-                                + Remarks.naming(metric),
-                        vectorStart);
+                        "vector contains a mix of classic and native histograms" + Remarks.naming(metric), vectorStart);
             } else if (NativeHistograms.is(mark)) {
                 results[step] = ofNative.of(context.histograms().get(mark), metric, step);
             } else if (classic.size > 0) {
@@ -243,13 +227,11 @@ final class Buckets {
     }
 
     private Repairs repairs(String metric) {
-        return repairs.computeIfAbsent(
-                metric,
-                first -> {
-                    Repairs all = new Repairs();
-                    remarks.inform(FIXED + Remarks.naming(metric), all::text, vectorStart);
-                    return all;
-                });
+        return repairs.computeIfAbsent(metric, first -> {
+            Repairs all = new Repairs();
+            remarks.inform(FIXED + Remarks.naming(metric), all::text, vectorStart);
+            return all;
+        });
     }
 
     private static boolean isWhole(double[] uppers, int size) {
@@ -282,17 +264,13 @@ final class Buckets {
 
     private static double fraction(double lower, double upper, Classic classic) {
         double total = classic.counts[classic.size - 1];
-        if (!isWhole(classic.uppers, classic.size)
-                || total == 0
-                || Double.isNaN(lower)
-                || Double.isNaN(upper)) {
+        if (!isWhole(classic.uppers, classic.size) || total == 0 || Double.isNaN(lower) || Double.isNaN(upper)) {
             return Double.NaN;
         }
         if (lower >= upper) {
             return 0;
         }
-        return (Math.min(total, rank(upper, classic)) - Math.min(total, rank(lower, classic)))
-                / total;
+        return (Math.min(total, rank(upper, classic)) - Math.min(total, rank(lower, classic))) / total;
     }
 
     /** The number of observations up to a value, if each bucket is filled evenly. */
@@ -306,8 +284,6 @@ final class Buckets {
         double start = at > 0 ? uppers[at - 1] : uppers[0] > 0 ? 0 : Double.NEGATIVE_INFINITY;
         double count = classic.counts[at] - below;
         return below
-                + count
-                        * new HistogramBucket(HistogramBucket.Kind.CUSTOM, start, uppers[at], count)
-                                .partBelow(value);
+                + count * new HistogramBucket(HistogramBucket.Kind.CUSTOM, start, uppers[at], count).partBelow(value);
     }
 }

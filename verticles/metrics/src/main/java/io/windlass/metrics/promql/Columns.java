@@ -9,8 +9,7 @@ import java.util.function.DoubleUnaryOperator;
 /** Column transformations that operators and functions share. */
 final class Columns {
 
-    private static final String SAME_LABELS =
-            "vector cannot contain metrics with the same labelset";
+    private static final String SAME_LABELS = "vector cannot contain metrics with the same labelset";
 
     /** Whether names of metrics stay until the end of the query, for label functions to read. */
     private final boolean keepsNames;
@@ -22,7 +21,9 @@ final class Columns {
     /** Gives each result the labels of its input column, without the metric name. */
     List<Column> unnamed(List<Column> columns) {
         if (keepsNames) {
-            return columns.stream().map(c -> new Column(c.labels(), true, c.values())).toList();
+            return columns.stream()
+                    .map(c -> new Column(c.labels(), true, c.values()))
+                    .toList();
         }
         return dropNames(columns);
     }
@@ -31,8 +32,7 @@ final class Columns {
         return map(columns, change, histogram -> Column.ABSENT);
     }
 
-    List<Column> map(
-            List<Column> columns, DoubleUnaryOperator change, DoubleUnaryOperator ofHistograms) {
+    List<Column> map(List<Column> columns, DoubleUnaryOperator change, DoubleUnaryOperator ofHistograms) {
         List<Column> results = new ArrayList<>(columns.size());
         for (Column column : columns) {
             double[] values = column.values().clone();
@@ -49,22 +49,16 @@ final class Columns {
     }
 
     static List<Column> dropNames(List<Column> columns) {
-        return merge(
-                columns.stream()
-                        .map(c -> new Column(c.labels().withoutMetric(), c.values()))
-                        .toList());
+        return merge(columns.stream()
+                .map(c -> new Column(c.labels().withoutMetric(), c.values()))
+                .toList());
     }
 
     /** Drops the names that were to stay until the end of the query. */
     static List<Column> finish(List<Column> columns) {
-        return merge(
-                columns.stream()
-                        .map(
-                                c ->
-                                        c.unnamed()
-                                                ? new Column(c.labels().withoutMetric(), c.values())
-                                                : c)
-                        .toList());
+        return merge(columns.stream()
+                .map(c -> c.unnamed() ? new Column(c.labels().withoutMetric(), c.values()) : c)
+                .toList());
     }
 
     static List<Column> merge(List<Column> columns) {

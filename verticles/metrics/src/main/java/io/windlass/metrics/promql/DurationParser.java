@@ -178,9 +178,7 @@ final class DurationParser {
         Term other = binary(0);
         words.expect(")", context);
         return new Term(
-                isLeast
-                        ? Math.min(one.seconds(), other.seconds())
-                        : Math.max(one.seconds(), other.seconds()),
+                isLeast ? Math.min(one.seconds(), other.seconds()) : Math.max(one.seconds(), other.seconds()),
                 name + "(" + one.text() + ", " + other.text() + ")");
     }
 }

@@ -57,8 +57,7 @@ public final class Engine {
         if (value instanceof Value.Text text) {
             return answer(QueryResult.Type.STRING, List.of(), text.value(), remarks);
         }
-        QueryResult.Type type =
-                value instanceof Value.Scalar ? QueryResult.Type.SCALAR : QueryResult.Type.VECTOR;
+        QueryResult.Type type = value instanceof Value.Scalar ? QueryResult.Type.SCALAR : QueryResult.Type.VECTOR;
         return answer(type, series(value, grid, evaluator), "", remarks);
     }
 
@@ -67,29 +66,24 @@ public final class Engine {
      *
      * @throws QueryException if the query cannot be read or has no result
      */
-    public QueryResult range(
-            String query, long fromMillis, long toMillis, long stepMillis, SampleBudget budget) {
+    public QueryResult range(String query, long fromMillis, long toMillis, long stepMillis, SampleBudget budget) {
         if (stepMillis <= 0) {
             throw QueryException.badData(
-                    "zero or negative query resolution step widths are not accepted. Try a positive"
-                            + " integer");
+                    "zero or negative query resolution step widths are not accepted. Try a positive" + " integer");
         }
         if (toMillis < fromMillis) {
             throw QueryException.badData("end timestamp must not be before start time");
         }
         if ((toMillis - fromMillis) / stepMillis > MAX_POINTS) {
-            throw QueryException.badData(
-                    "exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
-                            + " the query resolution (?step=XX)");
+            throw QueryException.badData("exceeded maximum resolution of 11,000 points per timeseries. Try decreasing"
+                    + " the query resolution (?step=XX)");
         }
         Scope scope = new Scope(stepMillis / 1000.0, (toMillis - fromMillis) / 1000.0);
         Expression expression = parse(query, scope, budget);
-        if (expression.type() != Expression.Type.VECTOR
-                && expression.type() != Expression.Type.SCALAR) {
-            throw QueryException.badData(
-                    "invalid expression type "
-                            + Labels.quoted(expression.type().described())
-                            + " for range query, must be Scalar or instant Vector");
+        if (expression.type() != Expression.Type.VECTOR && expression.type() != Expression.Type.SCALAR) {
+            throw QueryException.badData("invalid expression type "
+                    + Labels.quoted(expression.type().described())
+                    + " for range query, must be Scalar or instant Vector");
         }
         int count = (int) ((toMillis - fromMillis) / stepMillis) + 1;
         Grid grid = new Grid(fromMillis, stepMillis, count);
@@ -102,8 +96,7 @@ public final class Engine {
     }
 
     private Expression parse(String query, Scope scope, SampleBudget budget) {
-        return Parser.parse(
-                query, scope, Matchers.limit().andThen(budget::takeBytes), experimental);
+        return Parser.parse(query, scope, Matchers.limit().andThen(budget::takeBytes), experimental);
     }
 
     private Evaluator evaluator(Grid grid, SampleBudget budget, Remarks remarks) {
@@ -114,22 +107,14 @@ public final class Engine {
 
     private static List<Series> samples(Evaluator evaluator, Expression range) {
         List<Series> series = new ArrayList<>();
-        evaluator.points(
-                range,
-                RollupFill.Shape.NONE,
-                points -> {
-                    Labels labels =
-                            points.unnamed() ? points.labels().withoutMetric() : points.labels();
-                    if (points.times().length > 0) {
-                        evaluator.context().budget().takeColumn(labels, 2L * points.times().length);
-                        series.add(
-                                evaluator
-                                        .context()
-                                        .histograms()
-                                        .told(new Series(labels, points.times(), points.values())));
-                    }
-                    return points.values();
-                });
+        evaluator.points(range, RollupFill.Shape.NONE, points -> {
+            Labels labels = points.unnamed() ? points.labels().withoutMetric() : points.labels();
+            if (points.times().length > 0) {
+                evaluator.context().budget().takeColumn(labels, 2L * points.times().length);
+                series.add(evaluator.context().histograms().told(new Series(labels, points.times(), points.values())));
+            }
+            return points.values();
+        });
         return series;
     }
 
@@ -155,8 +140,7 @@ public final class Engine {
         return all;
     }
 
-    private static QueryResult answer(
-            QueryResult.Type type, List<Series> series, String text, Remarks remarks) {
+    private static QueryResult answer(QueryResult.Type type, List<Series> series, String text, Remarks remarks) {
         return new QueryResult(type, series, text, remarks.warnings(), remarks.infos());
     }
 }

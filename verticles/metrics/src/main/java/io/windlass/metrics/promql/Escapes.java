@@ -59,13 +59,11 @@ public final class Escapes {
             flush();
             int point = digits(letter == 'u' ? 4 : 8, 16);
             if (!Character.isValidCodePoint(point)) {
-                throw new IllegalArgumentException(
-                        "escape sequence is an invalid Unicode code point");
+                throw new IllegalArgumentException("escape sequence is an invalid Unicode code point");
             }
             text.appendCodePoint(point);
         } else {
-            throw new IllegalArgumentException(
-                    "unknown escape sequence U+%04X".formatted((int) letter));
+            throw new IllegalArgumentException("unknown escape sequence U+%04X".formatted((int) letter));
         }
     }
 
@@ -101,23 +99,19 @@ public final class Escapes {
     /** Whether a text is a valid label name: not empty, and valid UTF-8. */
     static boolean isName(String text) {
         return !text.isEmpty()
-                && text.codePoints()
-                        .noneMatch(
-                                c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE);
+                && text.codePoints().noneMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE);
     }
 
     /** Quotes a text, and escapes the bytes that are not valid UTF-8. */
     static String quoted(String text) {
         StringBuilder shown = new StringBuilder();
-        text.codePoints()
-                .forEach(
-                        c -> {
-                            if (c >= 0xdc80 && c <= 0xdcff) {
-                                shown.append("\\x%02x".formatted(c - 0xdc00));
-                            } else {
-                                shown.appendCodePoint(c);
-                            }
-                        });
+        text.codePoints().forEach(c -> {
+            if (c >= 0xdc80 && c <= 0xdcff) {
+                shown.append("\\x%02x".formatted(c - 0xdc00));
+            } else {
+                shown.appendCodePoint(c);
+            }
+        });
         String quoted = Labels.quoted(shown.toString());
         return shown.length() == text.length() ? quoted : quoted.replace("\\\\x", "\\x");
     }

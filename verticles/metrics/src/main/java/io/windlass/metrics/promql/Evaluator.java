@@ -43,8 +43,7 @@ final class Evaluator {
 
     private void take(Value value) {
         if (value instanceof Value.Vector vector) {
-            vector.columns()
-                    .forEach(column -> context.budget().takeColumn(column.labels(), grid.count()));
+            vector.columns().forEach(column -> context.budget().takeColumn(column.labels(), grid.count()));
         } else {
             context.budget().takeColumn(Labels.EMPTY, grid.count());
         }
@@ -69,20 +68,17 @@ final class Evaluator {
             return;
         }
         SampleBudget budget = context.budget();
-        selection.read(
-                range.get(),
-                grid,
-                series -> {
-                    int histograms = context.histograms().count();
-                    long before = budget.columnBytes();
-                    Value value = new Evaluator(context.over(series), grid).evaluate(vector);
-                    long own = budget.columnBytes() - before;
-                    ((Value.Vector) value).columns().forEach(reader);
-                    budget.holdColumns(budget.columnBytes() - own);
-                    if (!keepsHistograms) {
-                        context.histograms().keepOnly(histograms, NO_VALUES);
-                    }
-                });
+        selection.read(range.get(), grid, series -> {
+            int histograms = context.histograms().count();
+            long before = budget.columnBytes();
+            Value value = new Evaluator(context.over(series), grid).evaluate(vector);
+            long own = budget.columnBytes() - before;
+            ((Value.Vector) value).columns().forEach(reader);
+            budget.holdColumns(budget.columnBytes() - own);
+            if (!keepsHistograms) {
+                context.histograms().keepOnly(histograms, NO_VALUES);
+            }
+        });
     }
 
     private Value compute(Expression expression) {
@@ -136,9 +132,7 @@ final class Evaluator {
 
     private Value negate(Value value) {
         if (value instanceof Value.Vector vector) {
-            return new Value.Vector(
-                    context.columns()
-                            .map(vector.columns(), x -> -x, context.histograms()::negated));
+            return new Value.Vector(context.columns().map(vector.columns(), x -> -x, context.histograms()::negated));
         }
         double[] values = ((Value.Scalar) value).values();
         return new Value.Scalar(Arrays.stream(values).map(x -> -x).toArray());
@@ -170,14 +164,12 @@ final class Evaluator {
         List<Column> other = ((Value.Vector) right).columns();
         if (operation.operator().isSet()) {
             take(operation.operator() == InfixOperator.OR ? right : left);
-            return new SetOperation(operation.operator(), operation.matching())
-                    .of(one, other, grid.count());
+            return new SetOperation(operation.operator(), operation.matching()).of(one, other, grid.count());
         }
         return new VectorMatch(operation, context).of(one, other, grid.count());
     }
 
-    private List<Column> operate(
-            Expression.Binary operation, List<Column> columns, double[] scalars, boolean first) {
+    private List<Column> operate(Expression.Binary operation, List<Column> columns, double[] scalars, boolean first) {
         InfixOperator operator = operation.operator();
         boolean filters = operation.filters();
         List<Column> results = new ArrayList<>(columns.size());
@@ -214,10 +206,7 @@ final class Evaluator {
         }
         if (parameter.isEmpty()) {
             Reduction reduction = new Reduction(aggregation, context, grid.count());
-            each(
-                    aggregation.of(),
-                    false,
-                    column -> reduction.add(aggregations.group(column), column));
+            each(aggregation.of(), false, column -> reduction.add(aggregations.group(column), column));
             return reduction.finish();
         }
         double[] parameters = scalar(parameter.get());
@@ -229,17 +218,14 @@ final class Evaluator {
 
     /** The end time of the range at each step. */
     Grid seen(Expression range) {
-        Timing timing =
-                range instanceof Expression.Range selected
-                        ? selected.selector().timing()
-                        : ((Expression.Subquery) range).timing();
+        Timing timing = range instanceof Expression.Range selected
+                ? selected.selector().timing()
+                : ((Expression.Subquery) range).timing();
         return timing.of(grid, context.grid());
     }
 
     static long millis(Expression range) {
-        return range instanceof Expression.Range selected
-                ? selected.millis()
-                : ((Expression.Subquery) range).millis();
+        return range instanceof Expression.Range selected ? selected.millis() : ((Expression.Subquery) range).millis();
     }
 
     /** Reads the samples that lie in the range of any step, series by series. */
@@ -250,16 +236,14 @@ final class Evaluator {
         }
         Expression.Subquery subquery = (Expression.Subquery) range;
         Grid seen = seen(range);
-        long step =
-                subquery.stepMillis() == 0 ? Context.SUBQUERY_STEP_MILLIS : subquery.stepMillis();
+        long step = subquery.stepMillis() == 0 ? Context.SUBQUERY_STEP_MILLIS : subquery.stepMillis();
         long start = Math.floorDiv(seen.start() - subquery.millis(), step) * step + step;
         long count = seen.end() < start ? 0 : (seen.end() - start) / step + 1;
         if (count == 0) {
             return;
         }
         if (count > SUBQUERY_STEPS_MAX) {
-            throw QueryException.execution(
-                    "a subquery may have " + SUBQUERY_STEPS_MAX + " steps: use a longer step");
+            throw QueryException.execution("a subquery may have " + SUBQUERY_STEPS_MAX + " steps: use a longer step");
         }
         // The times and the copies of one column.
         context.budget().takeColumn(Labels.EMPTY, 4 * count);
@@ -275,18 +259,16 @@ final class Evaluator {
 
     /** The labels that a selector fixes with {@code =}; {@code absent} returns them. */
     static Labels pinned(Expression expression) {
-        Expression inner =
-                expression instanceof Expression.Range range ? range.selector() : expression;
+        Expression inner = expression instanceof Expression.Range range ? range.selector() : expression;
         if (!(inner instanceof Expression.Selector selector)) {
             return Labels.EMPTY;
         }
         Map<String, String> pinned = new java.util.HashMap<>();
         for (Matcher matcher : selector.matchers()) {
-            boolean once =
-                    selector.matchers().stream()
-                                    .filter(m -> m.name().equals(matcher.name()))
-                                    .count()
-                            == 1;
+            boolean once = selector.matchers().stream()
+                            .filter(m -> m.name().equals(matcher.name()))
+                            .count()
+                    == 1;
             if (once && matcher.kind() == Matcher.Kind.EQUAL) {
                 pinned.put(matcher.name(), matcher.value());
             }

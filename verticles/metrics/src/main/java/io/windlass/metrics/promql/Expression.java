@@ -79,8 +79,7 @@ sealed interface Expression {
      *
      * @param step the resolution, 0 for the default
      */
-    record Subquery(Expression of, Written length, Written step, Timing timing, int start)
-            implements Expression {
+    record Subquery(Expression of, Written length, Written step, Timing timing, int start) implements Expression {
         long millis() {
             return length.millis();
         }
@@ -102,13 +101,7 @@ sealed interface Expression {
         }
     }
 
-    record Binary(
-            InfixOperator operator,
-            Expression left,
-            Expression right,
-            boolean bool,
-            Matching matching,
-            int start)
+    record Binary(InfixOperator operator, Expression left, Expression right, boolean bool, Matching matching, int start)
             implements Expression {
         /** Whether it passes on samples or parts of them, which keep their metric name. */
         boolean filters() {

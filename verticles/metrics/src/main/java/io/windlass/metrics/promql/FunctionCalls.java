@@ -11,8 +11,7 @@ final class FunctionCalls {
     private static final int STEPS_UNTIMED = 64;
     private static final String UNSORTED =
             "sort is ineffective for range queries since results are always ordered by labels";
-    private static final List<String> COUNTER_ENDINGS =
-            List.of("_total", "_sum", "_count", "_bucket");
+    private static final List<String> COUNTER_ENDINGS = List.of("_total", "_sum", "_count", "_bucket");
 
     private final Evaluator evaluator;
     private final Context context;
@@ -33,7 +32,7 @@ final class FunctionCalls {
             case "start" -> new Value.Scalar(seconds(context.grid().start()));
             case "end" -> new Value.Scalar(seconds(context.grid().end()));
             case "range" ->
-                    new Value.Scalar(seconds(context.grid().end() - context.grid().start()));
+                new Value.Scalar(seconds(context.grid().end() - context.grid().start()));
             case "step" -> new Value.Scalar(seconds(context.grid().step()));
             case "min_of", "max_of" -> new Value.Scalar(extreme(name, arguments));
             case "scalar" -> new Value.Scalar(only(evaluator.vector(arguments.get(0))));
@@ -100,11 +99,9 @@ final class FunctionCalls {
         if (name.startsWith("sort") && grid.count() > 1) {
             context.remarks().warn(UNSORTED, call.start());
         }
-        List<Column> columns =
-                HistogramFunctions.comparesResets(call)
-                        ? context.histograms()
-                                .findingResets(() -> evaluator.vector(arguments.get(0)))
-                        : evaluator.vector(arguments.get(0));
+        List<Column> columns = HistogramFunctions.comparesResets(call)
+                ? context.histograms().findingResets(() -> evaluator.vector(arguments.get(0)))
+                : evaluator.vector(arguments.get(0));
         if (MathFunctions.has(name)) {
             return context.columns().map(columns, MathFunctions.named(name));
         }
@@ -118,21 +115,15 @@ final class FunctionCalls {
             case "absent" -> absent(columns, arguments.get(0));
             case "round", "clamp", "clamp_min", "clamp_max" -> bounded(name, columns, others);
             case "label_replace" ->
-                    LabelFunctions.replace(
-                            columns,
-                            others.stream().map(evaluator::text).toList(),
-                            context.budget());
+                LabelFunctions.replace(
+                        columns, others.stream().map(evaluator::text).toList(), context.budget());
             case "label_join" ->
-                    LabelFunctions.join(
-                            columns,
-                            others.stream().map(evaluator::text).toList(),
-                            context.budget());
+                LabelFunctions.join(
+                        columns, others.stream().map(evaluator::text).toList(), context.budget());
             case "sort", "sort_desc" -> sorted(columns, name.equals("sort_desc"));
             case "sort_by_label", "sort_by_label_desc" -> {
                 List<String> labels = others.stream().map(evaluator::text).toList();
-                yield grid.count() > 1
-                        ? columns
-                        : NaturalOrder.sorted(columns, labels, name.endsWith("_desc"));
+                yield grid.count() > 1 ? columns : NaturalOrder.sorted(columns, labels, name.endsWith("_desc"));
             }
             default -> new HistogramFunctions(context).of(columns, HistogramFunctions.named(name));
         };
@@ -195,12 +186,7 @@ final class FunctionCalls {
     private List<Column> sorted(List<Column> columns, boolean descending) {
         if (grid.count() > 1) {
             return columns.stream()
-                    .map(
-                            one ->
-                                    new Column(
-                                            one.labels(),
-                                            one.unnamed(),
-                                            NativeHistograms.left(one.values())))
+                    .map(one -> new Column(one.labels(), one.unnamed(), NativeHistograms.left(one.values())))
                     .toList();
         }
         Comparator<Double> order = Choice.order(descending);
@@ -224,9 +210,7 @@ final class FunctionCalls {
         boolean shareFirst = name.equals("quantile_over_time");
         Expression range = arguments.get(shareFirst ? 1 : 0);
         double[] first =
-                arguments.size() < 2
-                        ? evaluator.constant(0)
-                        : evaluator.scalar(arguments.get(shareFirst ? 0 : 1));
+                arguments.size() < 2 ? evaluator.constant(0) : evaluator.scalar(arguments.get(shareFirst ? 0 : 1));
         double[] second = arguments.size() < 3 ? first : evaluator.scalar(arguments.get(2));
         if (shareFirst) {
             context.remarks().checkQuantiles(first, arguments.get(0).start());
@@ -237,36 +221,33 @@ final class FunctionCalls {
         long millis = Evaluator.millis(range);
         List<Column> results = new ArrayList<>();
         RollupFill.Shape shape = RollupFill.Shape.of(name);
-        evaluator.points(
-                range,
-                shape,
-                points -> {
-                    double[] values = new double[grid.count()];
-                    Window window = new Window(points, shape.isRate());
-                    boolean hasHistograms = NativeHistograms.isAny(points.values());
-                    for (int i = 0; i < values.length; i++) {
-                        window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
-                        if (i % STEPS_UNTIMED == 0) {
-                            context.budget().checkTime();
-                        }
-                        if (window.size() == 0) {
-                            values[i] = Column.ABSENT;
-                        } else if (hasHistograms) {
-                            values[i] = mixed.over(window, points, first[i], second[i]);
-                        } else {
-                            values[i] = function.over(window, first[i], second[i]);
-                        }
-                    }
-                    Column result = new Column(points.labels(), points.unnamed(), values);
-                    if (!result.isEmpty()) {
-                        context.budget().takeColumn(result.labels(), values.length);
-                        results.add(result);
-                        if (!hasHistograms) {
-                            remarkOnCounter(name, points.labels().metric(), range.start());
-                        }
-                    }
-                    return values;
-                });
+        evaluator.points(range, shape, points -> {
+            double[] values = new double[grid.count()];
+            Window window = new Window(points, shape.isRate());
+            boolean hasHistograms = NativeHistograms.isAny(points.values());
+            for (int i = 0; i < values.length; i++) {
+                window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
+                if (i % STEPS_UNTIMED == 0) {
+                    context.budget().checkTime();
+                }
+                if (window.size() == 0) {
+                    values[i] = Column.ABSENT;
+                } else if (hasHistograms) {
+                    values[i] = mixed.over(window, points, first[i], second[i]);
+                } else {
+                    values[i] = function.over(window, first[i], second[i]);
+                }
+            }
+            Column result = new Column(points.labels(), points.unnamed(), values);
+            if (!result.isEmpty()) {
+                context.budget().takeColumn(result.labels(), values.length);
+                results.add(result);
+                if (!hasHistograms) {
+                    remarkOnCounter(name, points.labels().metric(), range.start());
+                }
+            }
+            return values;
+        });
         return RangeFunctions.keepsName(name) ? results : context.columns().unnamed(results);
     }
 
@@ -286,18 +267,15 @@ final class FunctionCalls {
         Grid seen = evaluator.seen(range);
         long millis = Evaluator.millis(range);
         double[] values = evaluator.constant(1);
-        evaluator.points(
-                range,
-                RollupFill.Shape.STEP,
-                points -> {
-                    context.budget().checkTime();
-                    Window window = new Window(points);
-                    for (int i = 0; i < values.length; i++) {
-                        window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
-                        values[i] = window.size() > 0 ? Column.ABSENT : values[i];
-                    }
-                    return values;
-                });
+        evaluator.points(range, RollupFill.Shape.STEP, points -> {
+            context.budget().checkTime();
+            Window window = new Window(points);
+            for (int i = 0; i < values.length; i++) {
+                window.move(seen.time(i) - millis, seen.time(i), grid.time(i));
+                values[i] = window.size() > 0 ? Column.ABSENT : values[i];
+            }
+            return values;
+        });
         Column absent = new Column(Evaluator.pinned(range), values);
         return absent.isEmpty() ? List.of() : List.of(absent);
     }

@@ -23,14 +23,7 @@ public record Histogram(
         boolean isGauge) {
 
     static final Histogram EMPTY =
-            new Histogram(
-                    new Shape(0, 0, List.of()),
-                    0,
-                    0,
-                    0,
-                    BucketCounts.NONE,
-                    BucketCounts.NONE,
-                    false);
+            new Histogram(new Shape(0, 0, List.of()), 0, 0, 0, BucketCounts.NONE, BucketCounts.NONE, false);
 
     /**
      * The bounds of buckets.
@@ -65,7 +58,9 @@ public record Histogram(
 
     /** Its approximate memory. */
     int bytes() {
-        return 208 + 12 * (positive.size() + negative.size()) + 20 * shape.bounds().size();
+        return 208
+                + 12 * (positive.size() + negative.size())
+                + 20 * shape.bounds().size();
     }
 
     Histogram times(double factor) {
@@ -106,20 +101,18 @@ public record Histogram(
      * @return empty if only one of them has custom bounds
      */
     Optional<Histogram> plus(Histogram other, double factor) {
-        return aligned(this, other)
-                .map(
-                        both -> {
-                            Histogram one = both.get(0);
-                            Histogram added = both.get(1);
-                            return new Histogram(
-                                    one.shape,
-                                    one.count + factor * added.count,
-                                    one.sum + factor * added.sum,
-                                    one.zeros + factor * added.zeros,
-                                    one.positive.plus(added.positive, factor),
-                                    one.negative.plus(added.negative, factor),
-                                    isGauge || other.isGauge || factor < 0);
-                        });
+        return aligned(this, other).map(both -> {
+            Histogram one = both.get(0);
+            Histogram added = both.get(1);
+            return new Histogram(
+                    one.shape,
+                    one.count + factor * added.count,
+                    one.sum + factor * added.sum,
+                    one.zeros + factor * added.zeros,
+                    one.positive.plus(added.positive, factor),
+                    one.negative.plus(added.negative, factor),
+                    isGauge || other.isGauge || factor < 0);
+        });
     }
 
     /** Converts both histograms to the finest bucket layout that they have in common. */
@@ -154,12 +147,10 @@ public record Histogram(
 
     private Histogram within(List<Double> bounds) {
         Shape next = new Shape(Shape.CUSTOM, 0, List.copyOf(bounds));
-        BucketCounts counts =
-                positive.regroup(
-                        index -> {
-                            int at = Collections.binarySearch(bounds, shape.bound(index));
-                            return at < 0 ? -at - 1 : at;
-                        });
+        BucketCounts counts = positive.regroup(index -> {
+            int at = Collections.binarySearch(bounds, shape.bound(index));
+            return at < 0 ? -at - 1 : at;
+        });
         return in(next, zeros, counts, negative);
     }
 
@@ -219,18 +210,12 @@ public record Histogram(
 
     /** Whether a counter reset happened since an earlier histogram: some count has fallen. */
     boolean isResetAfter(Histogram before) {
-        boolean isFiner =
-                shape.schema() > before.shape.schema()
-                        || shape.threshold() < before.shape.threshold();
+        boolean isFiner = shape.schema() > before.shape.schema() || shape.threshold() < before.shape.threshold();
         if (count < before.count || (isFiner && !shape.isCustom())) {
             return true;
         }
         return plus(before, -1)
-                .map(
-                        rise ->
-                                rise.zeros < 0
-                                        || rise.positive.isAnyNegative()
-                                        || rise.negative.isAnyNegative())
+                .map(rise -> rise.zeros < 0 || rise.positive.isAnyNegative() || rise.negative.isAnyNegative())
                 .orElse(true);
     }
 
@@ -251,9 +236,7 @@ public record Histogram(
         for (int i = negative.size() - 1; i >= 0; i--) {
             double upper = shape.bound(negative.index(i));
             double lower = Math.max(near, shape.bound(negative.index(i) - 1));
-            all.add(
-                    new HistogramBucket(
-                            HistogramBucket.Kind.NEGATIVE, -upper, -lower, negative.count(i)));
+            all.add(new HistogramBucket(HistogramBucket.Kind.NEGATIVE, -upper, -lower, negative.count(i)));
         }
         if (zeros != 0) {
             all.add(new HistogramBucket(HistogramBucket.Kind.ZERO, -near, near, zeros));
@@ -262,12 +245,11 @@ public record Histogram(
             double upper = shape.bound(positive.index(i));
             double below = shape.bound(positive.index(i) - 1);
             boolean isCustom = shape.isCustom();
-            all.add(
-                    new HistogramBucket(
-                            isCustom ? HistogramBucket.Kind.CUSTOM : HistogramBucket.Kind.POSITIVE,
-                            isCustom ? below : Math.max(near, below),
-                            upper,
-                            positive.count(i)));
+            all.add(new HistogramBucket(
+                    isCustom ? HistogramBucket.Kind.CUSTOM : HistogramBucket.Kind.POSITIVE,
+                    isCustom ? below : Math.max(near, below),
+                    upper,
+                    positive.count(i)));
         }
         return all;
     }

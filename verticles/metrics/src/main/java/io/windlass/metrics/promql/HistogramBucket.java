@@ -56,9 +56,7 @@ public record HistogramBucket(Kind kind, double lower, double upper, double coun
         if (value >= upper || Double.isInfinite(lower)) {
             return 1;
         }
-        return isEven()
-                ? (value - lower) / (upper - lower)
-                : Math.log(value / lower) / Math.log(upper / lower);
+        return isEven() ? (value - lower) / (upper - lower) : Math.log(value / lower) / Math.log(upper / lower);
     }
 
     /** The value that stands for its observations in a variance. */

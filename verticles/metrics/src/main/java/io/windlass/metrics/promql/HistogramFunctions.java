@@ -8,8 +8,7 @@ import java.util.Set;
 /** The {@code histogram_*} functions over native histograms. */
 final class HistogramFunctions {
 
-    private static final Set<String> TOTALS =
-            Set.of("histogram_count", "histogram_sum", "histogram_avg");
+    private static final Set<String> TOTALS = Set.of("histogram_count", "histogram_sum", "histogram_avg");
     private static final Set<String> SUMS = Set.of("sum_over_time", "avg_over_time");
 
     private final Context context;
@@ -57,10 +56,9 @@ final class HistogramFunctions {
             }
             double[] values = column.values().clone();
             for (int i = 0; i < values.length; i++) {
-                values[i] =
-                        NativeHistograms.is(values[i])
-                                ? figure.of(context.histograms().get(values[i]), i)
-                                : Column.ABSENT;
+                values[i] = NativeHistograms.is(values[i])
+                        ? figure.of(context.histograms().get(values[i]), i)
+                        : Column.ABSENT;
             }
             results.add(new Column(column.labels(), column.unnamed(), values));
         }
@@ -85,7 +83,9 @@ final class HistogramFunctions {
     /** The observations that are numbers. */
     private static double counted(Histogram histogram) {
         return Double.isNaN(histogram.sum())
-                ? histogram.buckets().stream().mapToDouble(HistogramBucket::count).sum()
+                ? histogram.buckets().stream()
+                        .mapToDouble(HistogramBucket::count)
+                        .sum()
                 : histogram.count();
     }
 
@@ -122,9 +122,7 @@ final class HistogramFunctions {
         if (histogram.count() == 0 || Double.isNaN(lower) || Double.isNaN(upper)) {
             return Double.NaN;
         }
-        return lower >= upper
-                ? 0
-                : (below(histogram, upper) - below(histogram, lower)) / histogram.count();
+        return lower >= upper ? 0 : (below(histogram, upper) - below(histogram, lower)) / histogram.count();
     }
 
     private static double below(Histogram histogram, double value) {

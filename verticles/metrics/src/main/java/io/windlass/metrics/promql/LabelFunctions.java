@@ -18,14 +18,11 @@ final class LabelFunctions {
         String source = texts.get(2);
         Pattern pattern = pattern(texts.get(3), budget);
         checkName(target, "invalid destination label name in label_replace(): ");
-        return write(
-                columns,
-                target,
-                labels -> {
-                    budget.checkTime();
-                    Matcher found = pattern.matcher(labels.get(source));
-                    return found.matches() ? expand(replacement, found, pattern, budget) : null;
-                });
+        return write(columns, target, labels -> {
+            budget.checkTime();
+            Matcher found = pattern.matcher(labels.get(source));
+            return found.matches() ? expand(replacement, found, pattern, budget) : null;
+        });
     }
 
     private static Pattern pattern(String expression, SampleBudget budget) {
@@ -35,8 +32,7 @@ final class LabelFunctions {
             if (refusal.kind() != QueryException.Kind.BAD_DATA) {
                 throw refusal;
             }
-            throw QueryException.execution(
-                    "invalid regular expression in label_replace(): " + expression);
+            throw QueryException.execution("invalid regular expression in label_replace(): " + expression);
         }
     }
 
@@ -48,15 +44,12 @@ final class LabelFunctions {
         for (String source : sources) {
             checkName(source, "invalid source label name in label_join(): ");
         }
-        return write(
-                columns,
-                target,
-                labels -> {
-                    List<String> values = sources.stream().map(labels::get).toList();
-                    values.forEach(
-                            value -> budget.takeText(value.length() + texts.get(1).length()));
-                    return String.join(texts.get(1), values);
-                });
+        return write(columns, target, labels -> {
+            List<String> values = sources.stream().map(labels::get).toList();
+            values.forEach(
+                    value -> budget.takeText(value.length() + texts.get(1).length()));
+            return String.join(texts.get(1), values);
+        });
     }
 
     private static void checkName(String name, String refusal) {
@@ -66,8 +59,7 @@ final class LabelFunctions {
     }
 
     /** Writes a label of each column; null leaves it as it is. */
-    private static List<Column> write(
-            List<Column> columns, String target, Function<Labels, String> value) {
+    private static List<Column> write(List<Column> columns, String target, Function<Labels, String> value) {
         List<Column> results = new ArrayList<>(columns.size());
         for (Column column : columns) {
             String written = value.apply(column.labels());

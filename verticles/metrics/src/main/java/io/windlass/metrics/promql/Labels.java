@@ -131,9 +131,7 @@ public final class Labels implements Comparable<Labels> {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Labels labels
-                && hash == labels.hash
-                && Arrays.equals(pairs, labels.pairs);
+        return other instanceof Labels labels && hash == labels.hash && Arrays.equals(pairs, labels.pairs);
     }
 
     @Override
@@ -146,10 +144,7 @@ public final class Labels implements Comparable<Labels> {
     public String toString() {
         StringBuilder text = new StringBuilder("{");
         for (int i = 0; i < pairs.length; i += 2) {
-            text.append(i == 0 ? "" : ", ")
-                    .append(pairs[i])
-                    .append('=')
-                    .append(quoted(pairs[i + 1]));
+            text.append(i == 0 ? "" : ", ").append(pairs[i]).append('=').append(quoted(pairs[i + 1]));
         }
         return text.append('}').toString();
     }

@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 final class Lexer {
 
     private static final String[] SIGNS = {
-        "==", "!=", "=~", "!~", "<=", ">=", "</", ">/", "(", ")", "{", "}", "[", "]", ",", "=", "<",
-        ">", "+", "-", "*", "/", "%", "^", "@", ":"
+        "==", "!=", "=~", "!~", "<=", ">=", "</", ">/", "(", ")", "{", "}", "[", "]", ",", "=", "<", ">", "+", "-", "*",
+        "/", "%", "^", "@", ":"
     };
 
     /** A token with its text, and its part of the expression. */
@@ -100,8 +100,7 @@ final class Lexer {
             at += next == '\\' && quote != '`' ? 2 : 1;
         }
         if (at >= query.length()) {
-            throw error(
-                    quote == '`' ? "unterminated raw string" : "unterminated quoted string", start);
+            throw error(quote == '`' ? "unterminated raw string" : "unterminated quoted string", start);
         }
         String body = query.substring(start + 1, at++);
         try {
@@ -114,8 +113,7 @@ final class Lexer {
 
     private void name() {
         int start = at;
-        while (at < query.length()
-                && (isNameStart(query.charAt(at)) || isDigit(query.charAt(at)))) {
+        while (at < query.length() && (isNameStart(query.charAt(at)) || isDigit(query.charAt(at)))) {
             at++;
         }
         tokens.add(new Token(Token.Kind.NAME, query.substring(start, at), start, at));

@@ -19,9 +19,8 @@ public final class Matchers {
         return bytes -> {
             sum[0] += bytes;
             if (sum[0] > BYTES_MAX) {
-                throw QueryException.badData(
-                        "the parsed expressions take more than 32 MB: use fewer matchers, shorter"
-                                + " regular expressions, or fewer repetitions");
+                throw QueryException.badData("the parsed expressions take more than 32 MB: use fewer matchers, shorter"
+                        + " regular expressions, or fewer repetitions");
             }
         };
     }
@@ -41,8 +40,7 @@ public final class Matchers {
         String bare = text.strip();
         boolean braces = bare.startsWith("{") && bare.endsWith("}");
         TokenStream words = new TokenStream(braces ? bare : "{" + bare + "}", memory);
-        List<Matcher> matchers =
-                new SelectorParser(words, DurationParser.Scope.UNKNOWN).conditions();
+        List<Matcher> matchers = new SelectorParser(words, DurationParser.Scope.UNKNOWN).conditions();
         if (words.peek().kind() != Token.Kind.END) {
             throw words.unexpected("label matching", "");
         }

@@ -22,8 +22,6 @@ record Matching(boolean on, List<String> labels, Side many, List<String> include
 
     /** Tests whether a label takes part in the match. */
     Predicate<String> decisive() {
-        return on
-                ? labels::contains
-                : name -> !labels.contains(name) && !name.equals(Labels.METRIC);
+        return on ? labels::contains : name -> !labels.contains(name) && !name.equals(Labels.METRIC);
     }
 }

@@ -7,14 +7,13 @@ import java.util.Set;
 final class MixedRange {
 
     /** Functions that treat floats and histograms alike. */
-    private static final Set<String> ANY =
-            Set.of(
-                    "count_over_time",
-                    "present_over_time",
-                    "last_over_time",
-                    "first_over_time",
-                    "ts_of_first_over_time",
-                    "ts_of_last_over_time");
+    private static final Set<String> ANY = Set.of(
+            "count_over_time",
+            "present_over_time",
+            "last_over_time",
+            "first_over_time",
+            "ts_of_first_over_time",
+            "ts_of_last_over_time");
 
     /** Functions whose result is a histogram if all samples are. */
     private static final Set<String> SUMS = Set.of("sum_over_time", "avg_over_time");
@@ -132,13 +131,10 @@ final class MixedRange {
     }
 
     private void remarkOnUse(boolean isCounter, Histogram one, Histogram other, String metric) {
-        boolean isWrong =
-                isCounter ? one.isGauge() || other.isGauge() : !one.isGauge() || !other.isGauge();
+        boolean isWrong = isCounter ? one.isGauge() || other.isGauge() : !one.isGauge() || !other.isGauge();
         if (isWrong) {
             String use = isCounter ? "counter" : "gauge";
-            remarks.warn(
-                    "this native histogram metric is not a " + use + ": " + Labels.quoted(metric),
-                    position);
+            remarks.warn("this native histogram metric is not a " + use + ": " + Labels.quoted(metric), position);
         }
     }
 
@@ -164,15 +160,7 @@ final class MixedRange {
         remarkOnUse(isCounter, first, histograms.get(window.last()), metric);
         double range = (window.end() - window.start()) / MILLIS;
         double seconds = name.equals("rate") ? range : 1;
-        return change.map(
-                        one ->
-                                one.times(
-                                        Rates.extension(
-                                                        window,
-                                                        isCounter,
-                                                        first.count(),
-                                                        one.count())
-                                                / seconds))
+        return change.map(one -> one.times(Rates.extension(window, isCounter, first.count(), one.count()) / seconds))
                 .map(histograms::add)
                 .orElse(Column.ABSENT);
     }

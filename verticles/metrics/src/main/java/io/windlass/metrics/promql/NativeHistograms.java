@@ -16,8 +16,7 @@ final class NativeHistograms {
             "vector contains a mix of histograms with exponential and custom buckets schemas";
     private static final int RESET = 1;
     private static final int CONTINUED = 2;
-    private static final String LAYOUT =
-            "incompatible bucket layout encountered for binary operator ";
+    private static final String LAYOUT = "incompatible bucket layout encountered for binary operator ";
 
     private final SampleBudget budget;
     private final Remarks remarks;
@@ -162,8 +161,7 @@ final class NativeHistograms {
             if (operator == InfixOperator.ADD || operator == InfixOperator.SUBTRACT) {
                 boolean isSum = operator == InfixOperator.ADD;
                 String doing = isSum ? "addition" : "subtraction";
-                Optional<Histogram> sum =
-                        reconciled(get(left), get(right), isSum ? 1 : -1, doing, operation.start());
+                Optional<Histogram> sum = reconciled(get(left), get(right), isSum ? 1 : -1, doing, operation.start());
                 if (sum.isEmpty()) {
                     remarks.warn(LAYOUT + operator.sign(), operation.start());
                 }
@@ -178,8 +176,7 @@ final class NativeHistograms {
         }
         String message = "incompatible sample types encountered for binary operator %s: %s %s %s";
         remarks.inform(
-                message.formatted(
-                        Labels.quoted(operator.sign()), type(left), operator.sign(), type(right)),
+                message.formatted(Labels.quoted(operator.sign()), type(left), operator.sign(), type(right)),
                 operation.start());
         return Column.ABSENT;
     }
@@ -195,12 +192,7 @@ final class NativeHistograms {
      * @param metric the metric name, for remarks; empty if unknown
      */
     Optional<Histogram> sum(
-            Histogram first,
-            Histogram second,
-            double factor,
-            String doing,
-            String metric,
-            int position) {
+            Histogram first, Histogram second, double factor, String doing, String metric, int position) {
         Optional<Histogram> sum = reconciled(first, second, factor, doing, position);
         if (sum.isEmpty()) {
             remarks.warn(SCHEMAS + " for metric name " + Labels.quoted(metric), position);
@@ -237,6 +229,8 @@ final class NativeHistograms {
     void ignored(Expression.Aggregation aggregation) {
         remarks.inform(
                 "ignored histogram in " + aggregation.aggregator().word() + " aggregation",
-                aggregation.aggregator().ranks() ? aggregation.start() : aggregation.of().start());
+                aggregation.aggregator().ranks()
+                        ? aggregation.start()
+                        : aggregation.of().start());
     }
 }

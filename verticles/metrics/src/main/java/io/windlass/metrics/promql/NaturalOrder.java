@@ -14,11 +14,8 @@ final class NaturalOrder {
         for (int i = labels.size() - 1; i >= 0; i--) {
             String label = labels.get(i);
             Comparator<Column> rest = order;
-            order =
-                    Comparator.comparing(
-                                    (Column column) -> column.labels().get(label),
-                                    NaturalOrder::compare)
-                            .thenComparing(rest);
+            order = Comparator.comparing((Column column) -> column.labels().get(label), NaturalOrder::compare)
+                    .thenComparing(rest);
         }
         return columns.stream().sorted(descending ? order.reversed() : order).toList();
     }

@@ -99,9 +99,7 @@ public final class Numbers {
                 return text.startsWith("-") ? -size : size;
             }
             char last = word.charAt(word.length() - 1);
-            return last == '.' || (last >= '0' && last <= '9')
-                    ? Double.parseDouble(text)
-                    : Double.NaN;
+            return last == '.' || (last >= '0' && last <= '9') ? Double.parseDouble(text) : Double.NaN;
         } catch (NumberFormatException none) {
             return Double.NaN;
         }

@@ -24,11 +24,7 @@ final class Parser {
     private int parts;
     private int depth;
 
-    private Parser(
-            TokenStream words,
-            Scope scope,
-            boolean experimental,
-            Consumer<Expression> onParentheses) {
+    private Parser(TokenStream words, Scope scope, boolean experimental, Consumer<Expression> onParentheses) {
         this.onParentheses = onParentheses;
         this.words = words;
         this.selectors = new SelectorParser(words, scope);
@@ -51,14 +47,8 @@ final class Parser {
     }
 
     /** Parses a query, and passes the content of each pair of parentheses to a listener. */
-    static Expression parse(
-            String query, boolean experimental, Consumer<Expression> onParentheses) {
-        return parse(
-                new Parser(
-                        new TokenStream(query, Matchers.limit()),
-                        Scope.UNKNOWN,
-                        experimental,
-                        onParentheses));
+    static Expression parse(String query, boolean experimental, Consumer<Expression> onParentheses) {
+        return parse(new Parser(new TokenStream(query, Matchers.limit()), Scope.UNKNOWN, experimental, onParentheses));
     }
 
     private static Expression parse(Parser parser) {
@@ -74,7 +64,8 @@ final class Parser {
 
     private Expression binary(int binding) {
         if (++depth > MAX_DEPTH) {
-            throw words.error("the expression is nested too deeply", words.peek().start());
+            throw words.error(
+                    "the expression is nested too deeply", words.peek().start());
         }
         int start = words.peek().start();
         Expression left = unary();
@@ -100,8 +91,7 @@ final class Parser {
         Matching matching = matching();
         int binding = operator.binding() + (operator == InfixOperator.POWER ? 0 : 1);
         Expression right = binary(binding);
-        Expression.Binary operation =
-                new Expression.Binary(operator, left, right, bool, matching, start);
+        Expression.Binary operation = new Expression.Binary(operator, left, right, bool, matching, start);
         types.check(operation, sign.start());
         return operation;
     }
@@ -170,11 +160,9 @@ final class Parser {
             return inside;
         }
         return switch (token.kind()) {
-            case NUMBER ->
-                    new Expression.Constant(Numbers.parse(words.next().text()), token.start());
+            case NUMBER -> new Expression.Constant(Numbers.parse(words.next().text()), token.start());
             case DURATION ->
-                    new Expression.Constant(
-                            Durations.millis(words.next().text()) / 1000.0, token.start());
+                new Expression.Constant(Durations.millis(words.next().text()) / 1000.0, token.start());
             case STRING -> new Expression.Text(words.next().text(), token.start());
             case NAME -> named();
             default -> throw words.unexpected("", "");
@@ -201,14 +189,9 @@ final class Parser {
 
     private Expression call() {
         Token name = words.next();
-        Function function =
-                Function.named(name.text())
-                        .orElseThrow(
-                                () ->
-                                        words.error(
-                                                "unknown function with name "
-                                                        + Labels.quoted(name.text()),
-                                                name.start()));
+        Function function = Function.named(name.text())
+                .orElseThrow(
+                        () -> words.error("unknown function with name " + Labels.quoted(name.text()), name.start()));
         List<Expression> arguments = arguments("function call");
         Expression.Call call = new Expression.Call(function, arguments, name.start());
         types.check(call);
@@ -239,19 +222,15 @@ final class Parser {
         }
         int expected = aggregator.parameter().isPresent() ? 2 : 1;
         if (arguments.size() != expected) {
-            String message =
-                    "wrong number of arguments for aggregate expression provided,"
-                            + " expected %d, got %d";
+            String message = "wrong number of arguments for aggregate expression provided," + " expected %d, got %d";
             throw words.error(message.formatted(expected, arguments.size()), name.start());
         }
         Optional<Expression> parameter = aggregator.parameter().map(type -> arguments.get(0));
         Expression of = arguments.get(expected - 1);
         types.check(of, Expression.Type.VECTOR, "aggregation expression");
-        parameter.ifPresent(
-                given -> types.check(given, aggregator.parameter().get(), "aggregation parameter"));
+        parameter.ifPresent(given -> types.check(given, aggregator.parameter().get(), "aggregation parameter"));
         types.checkEnabled(aggregator.word(), aggregator.experimental(), name.start());
-        return new Expression.Aggregation(
-                aggregator, parameter, of, without.orElse(false), labels, name.start());
+        return new Expression.Aggregation(aggregator, parameter, of, without.orElse(false), labels, name.start());
     }
 
     /** Whether labels are left out ({@code without}) or kept ({@code by}), if either follows. */

@@ -55,8 +55,7 @@ public final class QueryFormat {
      */
     public static String of(String query) {
         QueryFormat format = new QueryFormat(query);
-        Expression parsed =
-                Parser.parse(query, false, one -> format.parentheses.merge(one, 1, Integer::sum));
+        Expression parsed = Parser.parse(query, false, one -> format.parentheses.merge(one, 1, Integer::sum));
         return String.join("\n", format.layout(parsed).lines());
     }
 
@@ -80,8 +79,9 @@ public final class QueryFormat {
         }
         if (expression instanceof Expression.Range range) {
             String brackets = "[" + range.length().text() + "]";
-            return Layout.of(
-                    selector(range.selector()) + brackets + timing(range.selector().timing()));
+            return Layout.of(selector(range.selector())
+                    + brackets
+                    + timing(range.selector().timing()));
         }
         if (expression instanceof Expression.Subquery inner) {
             String brackets = "[" + inner.length().text() + ":" + inner.step().text() + "]";
@@ -92,7 +92,8 @@ public final class QueryFormat {
         }
         if (expression instanceof Expression.Call call) {
             return enclosed(
-                    call.function().name(), call.arguments().stream().map(this::layout).toList());
+                    call.function().name(),
+                    call.arguments().stream().map(this::layout).toList());
         }
         return expression instanceof Expression.Binary binary
                 ? binary(binary)
@@ -114,8 +115,10 @@ public final class QueryFormat {
     private static Layout enclosed(String head, List<Layout> arguments) {
         List<String> lines = new ArrayList<>(List.of(head + "("));
         for (int i = 0; i < arguments.size(); i++) {
-            lines.addAll(
-                    arguments.get(i).between("", i + 1 < arguments.size() ? "," : "").indented());
+            lines.addAll(arguments
+                    .get(i)
+                    .between("", i + 1 < arguments.size() ? "," : "")
+                    .indented());
         }
         lines.add(")");
         String line = arguments.stream().map(Layout::line).collect(Collectors.joining(", "));
@@ -125,10 +128,7 @@ public final class QueryFormat {
     private Layout aggregation(Expression.Aggregation aggregation) {
         String head = aggregation.aggregator().word();
         if (aggregation.without() || !aggregation.labels().isEmpty()) {
-            head +=
-                    (aggregation.without() ? " without " : " by ")
-                            + names(aggregation.labels())
-                            + " ";
+            head += (aggregation.without() ? " without " : " by ") + names(aggregation.labels()) + " ";
         }
         List<Layout> arguments = new ArrayList<>();
         aggregation.parameter().ifPresent(parameter -> arguments.add(layout(parameter)));
@@ -158,28 +158,21 @@ public final class QueryFormat {
 
     private String selector(Expression.Selector selector) {
         boolean isNamed = query.charAt(selector.start()) != '{';
-        String matchers =
-                selector.matchers().stream()
-                        .skip(isNamed ? 1 : 0)
-                        .map(
-                                one ->
-                                        name(one.name())
-                                                + one.kind().sign()
-                                                + Escapes.quoted(one.value()))
-                        .sorted()
-                        .collect(Collectors.joining(","));
-        return (isNamed ? selector.matchers().get(0).value() : "")
-                + (matchers.isEmpty() ? "" : "{" + matchers + "}");
+        String matchers = selector.matchers().stream()
+                .skip(isNamed ? 1 : 0)
+                .map(one -> name(one.name()) + one.kind().sign() + Escapes.quoted(one.value()))
+                .sorted()
+                .collect(Collectors.joining(","));
+        return (isNamed ? selector.matchers().get(0).value() : "") + (matchers.isEmpty() ? "" : "{" + matchers + "}");
     }
 
     private static String timing(Timing timing) {
-        String at =
-                switch (timing.at()) {
-                    case EVALUATION -> "";
-                    case TIME -> " @ " + BigDecimal.valueOf(timing.atMillis(), 3).toPlainString();
-                    case START -> " @ start()";
-                    case END -> " @ end()";
-                };
+        String at = switch (timing.at()) {
+            case EVALUATION -> "";
+            case TIME -> " @ " + BigDecimal.valueOf(timing.atMillis(), 3).toPlainString();
+            case START -> " @ start()";
+            case END -> " @ end()";
+        };
         String offset = timing.offset().text();
         return offset.isEmpty() ? at : at + " offset " + offset;
     }

@@ -9,8 +9,7 @@ import java.util.List;
  * @param series series with their samples; one without labels for a scalar, none for a string
  * @param text the result of a query that is a string
  */
-public record QueryResult(
-        Type type, List<Series> series, String text, List<String> warnings, List<String> infos) {
+public record QueryResult(Type type, List<Series> series, String text, List<String> warnings, List<String> infos) {
 
     /** The warning of Prometheus for an answer that {@code limit} has cut. */
     public static final String TRUNCATED = "results truncated due to limit";

@@ -21,36 +21,33 @@ final class RangeFunctions {
         double over(Window window);
     }
 
-    private static final Map<String, RangeFunction> ALL =
-            Map.ofEntries(
-                    plain("rate", Rates::rate),
-                    plain("increase", Rates::increase),
-                    plain("delta", Rates::delta),
-                    plain("irate", Rates::latestRate),
-                    plain("idelta", Rates::latestDelta),
-                    plain("deriv", Rates::slope),
-                    Map.entry("predict_linear", (window, by, none) -> Rates.predicted(window, by)),
-                    plain("changes", RangeFunctions::changes),
-                    plain("resets", RangeFunctions::resets),
-                    plain("avg_over_time", RangeFunctions::average),
-                    plain("sum_over_time", RangeFunctions::sum),
-                    plain("count_over_time", RangeFunctions::count),
-                    plain("min_over_time", window -> fold(window, RangeFunctions::lesser)),
-                    plain("max_over_time", window -> fold(window, RangeFunctions::greater)),
-                    plain("last_over_time", Window::last),
-                    plain("first_over_time", window -> window.value(0)),
-                    plain("present_over_time", window -> 1),
-                    plain("stdvar_over_time", w -> Mean.variance(w.copy(), w.size())),
-                    plain("stddev_over_time", w -> Math.sqrt(Mean.variance(w.copy(), w.size()))),
-                    Map.entry(
-                            "quantile_over_time",
-                            (w, share, none) -> Quantiles.of(share, w.copy(), w.size())),
-                    plain("mad_over_time", RangeFunctions::medianDistance),
-                    plain("ts_of_first_over_time", w -> w.time(0) / 1000.0),
-                    plain("ts_of_last_over_time", w -> w.time(w.size() - 1) / 1000.0),
-                    plain("ts_of_min_over_time", w -> timeOf(w, fold(w, RangeFunctions::lesser))),
-                    plain("ts_of_max_over_time", w -> timeOf(w, fold(w, RangeFunctions::greater))),
-                    Map.entry("double_exponential_smoothing", RangeFunctions::smoothed));
+    private static final Map<String, RangeFunction> ALL = Map.ofEntries(
+            plain("rate", Rates::rate),
+            plain("increase", Rates::increase),
+            plain("delta", Rates::delta),
+            plain("irate", Rates::latestRate),
+            plain("idelta", Rates::latestDelta),
+            plain("deriv", Rates::slope),
+            Map.entry("predict_linear", (window, by, none) -> Rates.predicted(window, by)),
+            plain("changes", RangeFunctions::changes),
+            plain("resets", RangeFunctions::resets),
+            plain("avg_over_time", RangeFunctions::average),
+            plain("sum_over_time", RangeFunctions::sum),
+            plain("count_over_time", RangeFunctions::count),
+            plain("min_over_time", window -> fold(window, RangeFunctions::lesser)),
+            plain("max_over_time", window -> fold(window, RangeFunctions::greater)),
+            plain("last_over_time", Window::last),
+            plain("first_over_time", window -> window.value(0)),
+            plain("present_over_time", window -> 1),
+            plain("stdvar_over_time", w -> Mean.variance(w.copy(), w.size())),
+            plain("stddev_over_time", w -> Math.sqrt(Mean.variance(w.copy(), w.size()))),
+            Map.entry("quantile_over_time", (w, share, none) -> Quantiles.of(share, w.copy(), w.size())),
+            plain("mad_over_time", RangeFunctions::medianDistance),
+            plain("ts_of_first_over_time", w -> w.time(0) / 1000.0),
+            plain("ts_of_last_over_time", w -> w.time(w.size() - 1) / 1000.0),
+            plain("ts_of_min_over_time", w -> timeOf(w, fold(w, RangeFunctions::lesser))),
+            plain("ts_of_max_over_time", w -> timeOf(w, fold(w, RangeFunctions::greater))),
+            Map.entry("double_exponential_smoothing", RangeFunctions::smoothed));
 
     private RangeFunctions() {}
 
@@ -149,8 +146,9 @@ final class RangeFunctions {
             return Double.NaN;
         }
         double median = Quantiles.of(0.5, values, values.length);
-        double[] distances =
-                Arrays.stream(window.copy()).map(value -> Math.abs(value - median)).toArray();
+        double[] distances = Arrays.stream(window.copy())
+                .map(value -> Math.abs(value - median))
+                .toArray();
         return Quantiles.of(0.5, distances, distances.length);
     }
 

@@ -8,8 +8,7 @@ import java.util.Optional;
  *
  * @param totals the counts and sums of rollups; empty for raw samples
  */
-record RangeSamples(
-        Labels labels, boolean unnamed, long[] times, double[] values, Optional<Totals> totals) {
+record RangeSamples(Labels labels, boolean unnamed, long[] times, double[] values, Optional<Totals> totals) {
 
     static RangeSamples of(Series series) {
         int stale = 0;
@@ -17,11 +16,9 @@ record RangeSamples(
             stale += Series.isStale(series.value(i)) ? 1 : 0;
         }
         if (stale == 0) {
-            return new RangeSamples(
-                    series.labels(), false, series.times(), series.values(), series.totals());
+            return new RangeSamples(series.labels(), false, series.times(), series.values(), series.totals());
         }
-        return present(
-                series.labels(), false, series.times(), series.values(), series.totals(), stale);
+        return present(series.labels(), false, series.times(), series.values(), series.totals(), stale);
     }
 
     static RangeSamples of(Column column, Grid grid) {
@@ -46,12 +43,7 @@ record RangeSamples(
     }
 
     private static RangeSamples present(
-            Labels labels,
-            boolean unnamed,
-            long[] times,
-            double[] values,
-            Optional<Totals> totals,
-            int absent) {
+            Labels labels, boolean unnamed, long[] times, double[] values, Optional<Totals> totals, int absent) {
         int[] kept = new int[times.length - absent];
         long[] keptTimes = new long[times.length - absent];
         double[] keptValues = new double[times.length - absent];
@@ -63,7 +55,6 @@ record RangeSamples(
                 kept[at++] = i;
             }
         }
-        return new RangeSamples(
-                labels, unnamed, keptTimes, keptValues, totals.map(all -> all.pick(kept)));
+        return new RangeSamples(labels, unnamed, keptTimes, keptValues, totals.map(all -> all.pick(kept)));
     }
 }

@@ -129,9 +129,7 @@ final class Rates {
         }
         if (level) {
             boolean finite = !Double.isInfinite(window.value(0));
-            return finite
-                    ? new double[] {0, window.value(0)}
-                    : new double[] {Double.NaN, Double.NaN};
+            return finite ? new double[] {0, window.value(0)} : new double[] {Double.NaN, Double.NaN};
         }
         double covariance = xy.total() - x.total() * y.total() / count;
         double variance = xx.total() - x.total() * x.total() / count;

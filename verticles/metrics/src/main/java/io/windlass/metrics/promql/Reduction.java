@@ -48,13 +48,12 @@ final class Reduction {
         this.histograms = context.histograms();
         this.budget = context.budget();
         this.steps = steps;
-        this.width =
-                switch (aggregator) {
-                    case COUNT, GROUP -> 1;
-                    case MIN, MAX -> 2;
-                    case SUM -> 3;
-                    default -> Mean.STATE_WIDTH;
-                };
+        this.width = switch (aggregator) {
+            case COUNT, GROUP -> 1;
+            case MIN, MAX -> 2;
+            case SUM -> 3;
+            default -> Mean.STATE_WIDTH;
+        };
     }
 
     /** Adds a column to the group with {@code labels}. */
@@ -93,12 +92,8 @@ final class Reduction {
         double count = ++state[at];
         switch (aggregator) {
             case SUM -> Mean.addToSum(state, at + 1, value);
-            case MIN ->
-                    state[at + 1] =
-                            count == 1 ? value : RangeFunctions.lesser(state[at + 1], value);
-            case MAX ->
-                    state[at + 1] =
-                            count == 1 ? value : RangeFunctions.greater(state[at + 1], value);
+            case MIN -> state[at + 1] = count == 1 ? value : RangeFunctions.lesser(state[at + 1], value);
+            case MAX -> state[at + 1] = count == 1 ? value : RangeFunctions.greater(state[at + 1], value);
             case STDVAR, STDDEV -> {
                 // The method of Welford: the mean, then the sum of squares.
                 double distance = value - (state[at + 1] + state[at + 2]);
@@ -122,22 +117,21 @@ final class Reduction {
             group.resets = new int[steps];
             group.totals = new Histogram[steps];
         }
-        group.resets[step] =
-                histograms.compareResets(group.resets[step], mark, aggregation.of().start());
+        group.resets[step] = histograms.compareResets(
+                group.resets[step], mark, aggregation.of().start());
         Histogram histogram = histograms.get(mark);
         Histogram before = group.totals[step];
         if (group.counts[step]++ == 0) {
             take(group, histogram.bytes());
             group.totals[step] = histogram;
         } else if (before != null) {
-            Optional<Histogram> sum =
-                    histograms.sum(
-                            before,
-                            histogram,
-                            1,
-                            "aggregation",
-                            labels.metric(),
-                            aggregation.of().start());
+            Optional<Histogram> sum = histograms.sum(
+                    before,
+                    histogram,
+                    1,
+                    "aggregation",
+                    labels.metric(),
+                    aggregation.of().start());
             take(group, sum.map(Histogram::bytes).orElse(0) - before.bytes());
             group.totals[step] = sum.orElse(null);
         }
@@ -146,8 +140,7 @@ final class Reduction {
     /** One column for each group. */
     List<Column> finish() {
         List<Column> results = new ArrayList<>();
-        for (Iterator<Map.Entry<Labels, Group>> all = groups.entrySet().iterator();
-                all.hasNext(); ) {
+        for (Iterator<Map.Entry<Labels, Group>> all = groups.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Labels, Group> next = all.next();
             Group group = next.getValue();
             budget.takeColumn(next.getKey(), steps);
@@ -171,9 +164,7 @@ final class Reduction {
         if (hasFloats || group.totals[step] == null) {
             return Column.ABSENT;
         }
-        return histograms.add(
-                group.totals[step].dividedBy(
-                        aggregator == Aggregator.SUM ? 1 : group.counts[step]));
+        return histograms.add(group.totals[step].dividedBy(aggregator == Aggregator.SUM ? 1 : group.counts[step]));
     }
 
     private double ofFloats(double[] state, int at) {

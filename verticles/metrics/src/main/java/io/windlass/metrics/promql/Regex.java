@@ -21,10 +21,9 @@ public final class Regex {
 
     /** A quotation, an escape, a character class, a counted repetition, or one character. */
     private static final java.util.regex.Pattern TOKEN =
-            java.util.regex.Pattern.compile(
-                    "(?s)\\\\Q.*?(?:\\\\E|\\z)|\\\\x\\{\\w+}|\\\\."
-                            + "|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*+]?"
-                            + "|\\{(?:\\d{1,4},)?(\\d{1,4}),?}|.");
+            java.util.regex.Pattern.compile("(?s)\\\\Q.*?(?:\\\\E|\\z)|\\\\x\\{\\w+}|\\\\."
+                    + "|\\[\\^?]?(?:\\[:\\^?\\w+:]|\\\\.|[^]])*+]?"
+                    + "|\\{(?:\\d{1,4},)?(\\d{1,4}),?}|.");
 
     private Regex() {}
 
@@ -84,7 +83,9 @@ public final class Regex {
 
     /** Whether {@code expression} matches a part of {@code text}. */
     public static boolean find(String expression, String text) {
-        return Matcher.pattern(expression, false, Matchers.limit()).matcher(text).find();
+        return Matcher.pattern(expression, false, Matchers.limit())
+                .matcher(text)
+                .find();
     }
 
     /** Replaces each match; {@code replacement} may name groups, as {@code $1}. */

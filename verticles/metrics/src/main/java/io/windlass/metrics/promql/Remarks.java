@@ -44,13 +44,11 @@ final class Remarks {
 
         List<String> texts() {
             List<String> texts = new ArrayList<>();
-            shown.forEach(
-                    (message, remark) -> {
-                        String place = Lexer.place(query, remark.position());
-                        texts.add(
-                                "PromQL %s: %s%s (%s)"
-                                        .formatted(word, message, remark.details().get(), place));
-                    });
+            shown.forEach((message, remark) -> {
+                String place = Lexer.place(query, remark.position());
+                texts.add("PromQL %s: %s%s (%s)"
+                        .formatted(word, message, remark.details().get(), place));
+            });
             if (!omitted.isEmpty()) {
                 texts.add(omitted.size() + " more " + word + " annotations omitted");
             }
@@ -87,10 +85,7 @@ final class Remarks {
             boolean isRepeated = i > 0 && Double.compare(shares[i], shares[i - 1]) == 0;
             if (!isRepeated && !Quantiles.isShare(shares[i])) {
                 warned++;
-                warn(
-                        "quantile value should be between 0 and 1, got "
-                                + Numbers.general(shares[i]),
-                        position);
+                warn("quantile value should be between 0 and 1, got " + Numbers.general(shares[i]), position);
             }
         }
     }

@@ -40,9 +40,7 @@ final class RollupFill {
             if (RISING.contains(function) || SLOPED.contains(function)) {
                 return RISING.contains(function) ? COUNTER : LINE;
             }
-            return STEPPED.contains(function)
-                    ? STEP
-                    : SPREAD.contains(function) ? ALL_VALUES : VALUES;
+            return STEPPED.contains(function) ? STEP : SPREAD.contains(function) ? ALL_VALUES : VALUES;
         }
 
         /** Whether the function needs two samples, for which a short range is widened. */
@@ -135,9 +133,7 @@ final class RollupFill {
     private double value(int index, double share, double mean) {
         double first = series.value(index - 1);
         double last = series.value(index);
-        if (!Double.isFinite(last - first)
-                || shape == Shape.STEP
-                || (shape == Shape.COUNTER && last < first)) {
+        if (!Double.isFinite(last - first) || shape == Shape.STEP || (shape == Shape.COUNTER && last < first)) {
             return first;
         }
         boolean isLine = shape.isRate() || totals.links()[index] == Link.LINE;

@@ -162,13 +162,10 @@ public final class SampleBudget implements AutoCloseable {
             reservedBytes += missing;
         } else if (held() > pool.limit()) {
             throw QueryException.execution(
-                    TOO_MANY
-                            + ": select fewer series, aggregate, or use a longer step; "
-                            + pool.shortage());
+                    TOO_MANY + ": select fewer series, aggregate, or use a longer step; " + pool.shortage());
         } else {
             refusedBytes = held();
-            throw QueryException.unavailable(
-                    "other queries are running: retry later; " + pool.shortage());
+            throw QueryException.unavailable("other queries are running: retry later; " + pool.shortage());
         }
     }
 

@@ -19,16 +19,10 @@ public interface SampleSource {
      * @param budget counts the samples of each series while they are loaded
      * @throws QueryException if the budget is used up
      */
-    void read(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Series> reader);
+    void read(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader);
 
     /** The same series all at once. */
-    default List<Series> select(
-            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
+    default List<Series> select(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget) {
         List<Series> all = new ArrayList<>();
         read(matchers, fromMillis, toMillis, budget, all::add);
         return all;

@@ -31,22 +31,14 @@ final class Selection {
     List<Column> latest(Expression.Selector selector, Grid grid, boolean times) {
         Grid seen = selector.timing().of(grid, context.grid());
         List<Column> columns = new ArrayList<>();
-        select(
-                selector,
-                Context.LOOKBACK_MILLIS,
-                seen,
-                RollupFill.Shape.VALUES,
-                series -> {
-                    Column column =
-                            new Column(
-                                    series.labels(),
-                                    latest(series.times(), series.values(), seen, times));
-                    if (!column.isEmpty()) {
-                        context.budget().takeColumn(column.labels(), grid.count());
-                        columns.add(column);
-                    }
-                    return column.values();
-                });
+        select(selector, Context.LOOKBACK_MILLIS, seen, RollupFill.Shape.VALUES, series -> {
+            Column column = new Column(series.labels(), latest(series.times(), series.values(), seen, times));
+            if (!column.isEmpty()) {
+                context.budget().takeColumn(column.labels(), grid.count());
+                columns.add(column);
+            }
+            return column.values();
+        });
         return columns;
     }
 
@@ -67,69 +59,41 @@ final class Selection {
     }
 
     /** Reads the samples of each series that lie in the range of any time. */
-    void samples(
-            Expression.Range range,
-            Grid seen,
-            RollupFill.Shape shape,
-            Reader<RangeSamples> reader) {
-        select(
-                range.selector(),
-                range.millis(),
-                seen,
-                shape,
-                series -> {
-                    RangeSamples samples = RangeSamples.of(series);
-                    return samples.times().length > 0 ? reader.read(samples) : samples.values();
-                });
+    void samples(Expression.Range range, Grid seen, RollupFill.Shape shape, Reader<RangeSamples> reader) {
+        select(range.selector(), range.millis(), seen, shape, series -> {
+            RangeSamples samples = RangeSamples.of(series);
+            return samples.times().length > 0 ? reader.read(samples) : samples.values();
+        });
     }
 
     private void select(
-            Expression.Selector selector,
-            long millis,
-            Grid seen,
-            RollupFill.Shape shape,
-            Reader<Series> reader) {
+            Expression.Selector selector, long millis, Grid seen, RollupFill.Shape shape, Reader<Series> reader) {
         NativeHistograms histograms = context.histograms();
-        read(
-                selector,
-                millis,
-                seen,
-                series -> {
-                    int first = histograms.count();
-                    Series read = histograms.taken(series);
-                    if (read.totals().isPresent()) {
-                        RollupFill fill = new RollupFill(read, shape, millis, seen);
-                        context.remarks().warn(fill.warning(), selector.start());
-                        read = fill.filled(context.budget());
-                    }
-                    histograms.keepOnly(first, reader.read(read));
-                });
+        read(selector, millis, seen, series -> {
+            int first = histograms.count();
+            Series read = histograms.taken(series);
+            if (read.totals().isPresent()) {
+                RollupFill fill = new RollupFill(read, shape, millis, seen);
+                context.remarks().warn(fill.warning(), selector.start());
+                read = fill.filled(context.budget());
+            }
+            histograms.keepOnly(first, reader.read(read));
+        });
     }
 
     /** Reads the stored series of {@code range} for all times of {@code grid}. */
     void read(Expression.Range range, Grid grid, Consumer<Series> reader) {
-        read(
-                range.selector(),
-                range.millis(),
-                range.selector().timing().of(grid, context.grid()),
-                reader);
+        read(range.selector(), range.millis(), range.selector().timing().of(grid, context.grid()), reader);
     }
 
-    private void read(
-            Expression.Selector selector, long millis, Grid seen, Consumer<Series> reader) {
+    private void read(Expression.Selector selector, long millis, Grid seen, Consumer<Series> reader) {
         SampleBudget budget = context.budget();
         budget.checkTime();
-        context.source()
-                .read(
-                        selector.matchers(),
-                        seen.start() - millis + 1,
-                        seen.end(),
-                        budget,
-                        series -> {
-                            reader.accept(series);
-                            budget.releaseSamples();
-                            budget.checkTime();
-                        });
+        context.source().read(selector.matchers(), seen.start() - millis + 1, seen.end(), budget, series -> {
+            reader.accept(series);
+            budget.releaseSamples();
+            budget.checkTime();
+        });
     }
 
     /**
@@ -138,17 +102,15 @@ final class Selection {
      */
     static Optional<Expression.Range> soleRange(Expression vector) {
         if (vector instanceof Expression.Selector selector) {
-            return Optional.of(
-                    new Expression.Range(selector, Context.LOOKBACK_MILLIS, selector.start()));
+            return Optional.of(new Expression.Range(selector, Context.LOOKBACK_MILLIS, selector.start()));
         }
         if (vector instanceof Expression.Range range) {
             return Optional.of(range);
         }
-        List<Expression> inputs =
-                seriesWiseInputs(vector).stream().filter(input -> !isConstant(input)).toList();
-        return inputs.size() == 1
-                ? soleRange(inputs.get(0)).filter(Selection::isOfOneMetric)
-                : Optional.empty();
+        List<Expression> inputs = seriesWiseInputs(vector).stream()
+                .filter(input -> !isConstant(input))
+                .toList();
+        return inputs.size() == 1 ? soleRange(inputs.get(0)).filter(Selection::isOfOneMetric) : Optional.empty();
     }
 
     /** The operands of an expression that treats each series by itself; none for others. */
@@ -156,9 +118,7 @@ final class Selection {
         if (expression instanceof Expression.Call call) {
             String name = call.function().name();
             boolean isOverTime = RangeFunctions.has(name) && !name.equals("absent_over_time");
-            return isOverTime || MathFunctions.has(name) || BOUNDS.contains(name)
-                    ? call.arguments()
-                    : List.of();
+            return isOverTime || MathFunctions.has(name) || BOUNDS.contains(name) ? call.arguments() : List.of();
         }
         return operands(expression);
     }
@@ -167,9 +127,7 @@ final class Selection {
         if (expression instanceof Expression.Binary binary) {
             return List.of(binary.left(), binary.right());
         }
-        return expression instanceof Expression.Negation negation
-                ? List.of(negation.of())
-                : List.of();
+        return expression instanceof Expression.Negation negation ? List.of(negation.of()) : List.of();
     }
 
     private static boolean isConstant(Expression expression) {
@@ -184,9 +142,6 @@ final class Selection {
 
     private static boolean isOfOneMetric(Expression.Range range) {
         return range.selector().matchers().stream()
-                .anyMatch(
-                        one ->
-                                one.kind() == Matcher.Kind.EQUAL
-                                        && one.name().equals(Labels.METRIC));
+                .anyMatch(one -> one.kind() == Matcher.Kind.EQUAL && one.name().equals(Labels.METRIC));
     }
 }

@@ -20,14 +20,14 @@ final class SelectorParser {
         Token first = words.peek();
         List<Matcher> matchers = new ArrayList<>();
         if (first.kind() == Kind.NAME) {
-            matchers.add(Matcher.of(Labels.METRIC, Matcher.Kind.EQUAL, words.next().text()));
+            matchers.add(
+                    Matcher.of(Labels.METRIC, Matcher.Kind.EQUAL, words.next().text()));
         }
         if (words.peek().is("{")) {
             read(matchers);
         }
         if (matchers.stream().allMatch(matcher -> matcher.matches(""))) {
-            throw words.error(
-                    "vector selector must contain at least one non-empty matcher", first.start());
+            throw words.error("vector selector must contain at least one non-empty matcher", first.start());
         }
         return new Expression.Selector(List.copyOf(matchers), Timing.NOW, first.start());
     }
@@ -75,8 +75,7 @@ final class SelectorParser {
         for (Matcher other : others) {
             if (other.name().equals(Labels.METRIC) && other.kind() == Matcher.Kind.EQUAL) {
                 String message = "metric name must not be set twice: %s or %s";
-                String both =
-                        message.formatted(Labels.quoted(other.value()), Labels.quoted(name.text()));
+                String both = message.formatted(Labels.quoted(other.value()), Labels.quoted(name.text()));
                 throw words.error(both, name.start());
             }
         }
@@ -101,8 +100,9 @@ final class SelectorParser {
                 String message = "subquery is only allowed on instant vector, got %s instead";
                 throw words.error(message.formatted(of.type().word()), of.start());
             }
-            Written step =
-                    words.peek().is("]") ? Written.NONE : duration("subquery selector").step();
+            Written step = words.peek().is("]")
+                    ? Written.NONE
+                    : duration("subquery selector").step();
             words.expect("]", "subquery selector");
             return new Expression.Subquery(of, length, step, Timing.NOW, of.start());
         }
@@ -127,14 +127,12 @@ final class SelectorParser {
     Expression timed(Expression of, boolean inParentheses) {
         Token modifier = words.next();
         boolean offset = !modifier.is("@");
-        boolean allowed =
-                of instanceof Expression.Selector
-                        || of instanceof Expression.Range
-                        || of instanceof Expression.Subquery;
+        boolean allowed = of instanceof Expression.Selector
+                || of instanceof Expression.Range
+                || of instanceof Expression.Subquery;
         if (!allowed || inParentheses) {
-            String message =
-                    "%s modifier must be preceded by an instant vector selector or range vector"
-                            + " selector or a subquery";
+            String message = "%s modifier must be preceded by an instant vector selector or range vector"
+                    + " selector or a subquery";
             throw words.error(message.formatted(offset ? "offset" : "@"), of.start());
         }
         return offset ? offset(of, modifier) : at(of, modifier);
@@ -171,10 +169,7 @@ final class SelectorParser {
             throw words.unexpected("@", "timestamp");
         }
         String text = words.next().text();
-        double seconds =
-                time.kind() == Kind.DURATION
-                        ? Durations.millis(text) / 1000.0
-                        : Numbers.parse(text);
+        double seconds = time.kind() == Kind.DURATION ? Durations.millis(text) / 1000.0 : Numbers.parse(text);
         if (!(Math.abs(seconds) < Long.MAX_VALUE / 1e6)) {
             throw words.error("timestamp out of bounds for @ modifier: " + seconds, time.start());
         }
@@ -186,9 +181,7 @@ final class SelectorParser {
         if (of instanceof Expression.Range range) {
             return range.selector().timing();
         }
-        return of instanceof Expression.Subquery subquery
-                ? subquery.timing()
-                : ((Expression.Selector) of).timing();
+        return of instanceof Expression.Subquery subquery ? subquery.timing() : ((Expression.Selector) of).timing();
     }
 
     private static Expression with(Expression of, Timing timing) {
@@ -197,8 +190,7 @@ final class SelectorParser {
             return new Expression.Range(selector, range.length(), range.start());
         }
         if (of instanceof Expression.Subquery query) {
-            return new Expression.Subquery(
-                    query.of(), query.length(), query.step(), timing, query.start());
+            return new Expression.Subquery(query.of(), query.length(), query.step(), timing, query.start());
         }
         return new Expression.Selector(((Expression.Selector) of).matchers(), timing, of.start());
     }

@@ -24,8 +24,7 @@ public final class Selectors {
     }
 
     private static List<Matcher> parse(String text, LongConsumer memory) {
-        if (Parser.parse(text, DurationParser.Scope.UNKNOWN, memory, false)
-                instanceof Expression.Selector selector) {
+        if (Parser.parse(text, DurationParser.Scope.UNKNOWN, memory, false) instanceof Expression.Selector selector) {
             return selector.matchers();
         }
         throw QueryException.badData("invalid parameter \"match[]\": it has to be a selector");

@@ -33,15 +33,9 @@ public final class Series {
         this(labels, times, values, Optional.empty(), List.of());
     }
 
-    private Series(
-            Labels labels,
-            long[] times,
-            double[] values,
-            Optional<Totals> totals,
-            List<Histogram> histograms) {
+    private Series(Labels labels, long[] times, double[] values, Optional<Totals> totals, List<Histogram> histograms) {
         if (times.length != values.length) {
-            throw new IllegalArgumentException(
-                    times.length + " times, " + values.length + " values");
+            throw new IllegalArgumentException(times.length + " times, " + values.length + " values");
         }
         this.labels = labels;
         this.times = times;

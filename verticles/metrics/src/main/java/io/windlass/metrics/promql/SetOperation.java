@@ -38,8 +38,7 @@ final class SetOperation {
         return groups;
     }
 
-    private List<Column> filter(
-            List<Column> columns, Map<Labels, boolean[]> present, boolean wanted) {
+    private List<Column> filter(List<Column> columns, Map<Labels, boolean[]> present, boolean wanted) {
         List<Column> results = new ArrayList<>();
         for (Column column : columns) {
             boolean[] counterpart = present.get(column.labels().keep(matching.decisive()));

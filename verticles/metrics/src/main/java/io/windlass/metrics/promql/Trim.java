@@ -34,10 +34,7 @@ final class Trim {
         for (int i = histogram.negative().size() - 1; i >= 0; i--) {
             negative.put(histogram.negative().index(i), keep(buckets.get(at++)));
         }
-        double zeros =
-                histogram.zeros() == 0
-                        ? 0
-                        : keep(HistogramFunctions.estimated(histogram, buckets.get(at++)));
+        double zeros = histogram.zeros() == 0 ? 0 : keep(HistogramFunctions.estimated(histogram, buckets.get(at++)));
         for (int i = 0; i < histogram.positive().size(); i++) {
             positive.put(histogram.positive().index(i), keep(buckets.get(at++)));
         }

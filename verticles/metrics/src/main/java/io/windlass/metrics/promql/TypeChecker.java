@@ -15,7 +15,8 @@ final class TypeChecker {
         if (expression.type() != expected) {
             String message = "expected type %s in %s, got %s";
             throw words.error(
-                    message.formatted(expected.described(), context, expression.type().described()),
+                    message.formatted(
+                            expected.described(), context, expression.type().described()),
                     expression.start());
         }
     }
@@ -47,10 +48,8 @@ final class TypeChecker {
     void checkSigned(Expression operand, int position) {
         if (operand.type() != Expression.Type.SCALAR && operand.type() != Expression.Type.VECTOR) {
             String message =
-                    "unary expression only allowed on expressions of type scalar or instant vector,"
-                            + " got %s";
-            throw words.error(
-                    message.formatted(Labels.quoted(operand.type().described())), position);
+                    "unary expression only allowed on expressions of type scalar or instant vector," + " got %s";
+            throw words.error(message.formatted(Labels.quoted(operand.type().described())), position);
         }
     }
 
@@ -67,19 +66,13 @@ final class TypeChecker {
         }
         if (scalars && operator.isTrim()) {
             throw words.error(
-                    "operator "
-                            + Labels.quoted(operator.sign())
-                            + " needs a native histogram on its left",
-                    position);
+                    "operator " + Labels.quoted(operator.sign()) + " needs a native histogram on its left", position);
         }
-        boolean vectors =
-                operation.left().type() == Expression.Type.VECTOR
-                        && operation.right().type() == Expression.Type.VECTOR;
+        boolean vectors = operation.left().type() == Expression.Type.VECTOR
+                && operation.right().type() == Expression.Type.VECTOR;
         if (operator.isSet() && !vectors) {
             throw words.error(
-                    "set operator "
-                            + Labels.quoted(operator.sign())
-                            + " not allowed in binary scalar expression",
+                    "set operator " + Labels.quoted(operator.sign()) + " not allowed in binary scalar expression",
                     position);
         }
         check(operation.matching(), operator, vectors, position);
@@ -87,9 +80,7 @@ final class TypeChecker {
 
     private void checkNumeric(Expression operand) {
         if (operand.type() != Expression.Type.SCALAR && operand.type() != Expression.Type.VECTOR) {
-            throw words.error(
-                    "binary expression must contain only scalar and instant vector types",
-                    operand.start());
+            throw words.error("binary expression must contain only scalar and instant vector types", operand.start());
         }
     }
 
@@ -98,17 +89,12 @@ final class TypeChecker {
             throw words.error("vector matching only allowed between instant vectors", position);
         }
         if (operator.isSet() && matching.many() != Matching.Side.NONE) {
-            throw words.error(
-                    "no grouping allowed for " + Labels.quoted(operator.sign()) + " operation",
-                    position);
+            throw words.error("no grouping allowed for " + Labels.quoted(operator.sign()) + " operation", position);
         }
         for (String label : matching.included()) {
             if (matching.on() && matching.labels().contains(label)) {
                 throw words.error(
-                        "label "
-                                + Labels.quoted(label)
-                                + " must not occur in ON and GROUP clause at once",
-                        position);
+                        "label " + Labels.quoted(label) + " must not occur in ON and GROUP clause at once", position);
             }
         }
     }

@@ -10,10 +10,8 @@ import java.util.Map;
 final class VectorMatch {
 
     private static final String EXPLICIT =
-            "multiple matches for labels: many-to-one matching must be explicit"
-                    + " (group_left/group_right)";
-    private static final String UNIQUE =
-            "multiple matches for labels: grouping labels must ensure unique matches";
+            "multiple matches for labels: many-to-one matching must be explicit" + " (group_left/group_right)";
+    private static final String UNIQUE = "multiple matches for labels: grouping labels must ensure unique matches";
 
     private final Expression.Binary operation;
     private final Matching matching;
@@ -45,14 +43,13 @@ final class VectorMatch {
         }
         boolean[] opposed = present(many, steps);
         List<Column> results = new ArrayList<>();
-        groups.forEach(
-                (labels, group) -> {
-                    if (!group.one.isEmpty()) {
-                        context.budget().checkTime();
-                        int[] partners = partners(labels, group, opposed);
-                        join(group, partners, results);
-                    }
-                });
+        groups.forEach((labels, group) -> {
+            if (!group.one.isEmpty()) {
+                context.budget().checkTime();
+                int[] partners = partners(labels, group, opposed);
+                join(group, partners, results);
+            }
+        });
         return Columns.merge(results, UNIQUE);
     }
 
@@ -86,7 +83,8 @@ final class VectorMatch {
                     continue;
                 }
                 if (partners[i] >= 0) {
-                    throw duplicate(labels, column.labels(), group.one.get(partners[i]).labels());
+                    throw duplicate(
+                            labels, column.labels(), group.one.get(partners[i]).labels());
                 }
                 partners[i] = index;
             }
@@ -96,16 +94,11 @@ final class VectorMatch {
 
     private QueryException duplicate(Labels group, Labels first, Labels second) {
         boolean inOrder = first.compareTo(second) < 0;
-        String message =
-                "found duplicate series for the match group %s on the %s hand-side of the"
-                        + " operation: [%s, %s];many-to-many matching not allowed: matching"
-                        + " labels must be unique on one side";
-        return QueryException.execution(
-                message.formatted(
-                        group,
-                        swapped ? "left" : "right",
-                        inOrder ? first : second,
-                        inOrder ? second : first));
+        String message = "found duplicate series for the match group %s on the %s hand-side of the"
+                + " operation: [%s, %s];many-to-many matching not allowed: matching"
+                + " labels must be unique on one side";
+        return QueryException.execution(message.formatted(
+                group, swapped ? "left" : "right", inOrder ? first : second, inOrder ? second : first));
     }
 
     private void join(Group group, int[] partners, List<Column> results) {
@@ -161,9 +154,7 @@ final class VectorMatch {
         Labels labels = operation.filters() ? many : many.withoutMetric();
         if (matching.many() == Matching.Side.NONE) {
             List<String> named = matching.labels();
-            return matching.on()
-                    ? labels.keep(named::contains)
-                    : labels.keep(name -> !named.contains(name));
+            return matching.on() ? labels.keep(named::contains) : labels.keep(name -> !named.contains(name));
         }
         for (String included : matching.included()) {
             labels = labels.with(included, one.get(included));

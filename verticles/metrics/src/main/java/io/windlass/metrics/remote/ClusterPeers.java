@@ -23,10 +23,7 @@ public record ClusterPeers(
         Supplier<List<String>> placed) {
     /** Nodes that all keep the samples. */
     public ClusterPeers(
-            String node,
-            List<String> others,
-            IntFunction<ReplicaLink> links,
-            Supplier<Optional<String>> leader) {
+            String node, List<String> others, IntFunction<ReplicaLink> links, Supplier<Optional<String>> leader) {
         this(node, others, links, leader, List::of);
     }
 

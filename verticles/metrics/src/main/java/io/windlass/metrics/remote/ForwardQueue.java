@@ -74,15 +74,13 @@ final class ForwardQueue {
     void add(int tenant, SampleBatch batch) {
         long now = clock.getAsLong();
         for (Lane lane : Lane.values()) {
-            WriteRequest.writeNumbers(
-                    batch, i -> Lane.of(batch, i, now) == lane, part -> add(tenant, lane, part));
+            WriteRequest.writeNumbers(batch, i -> Lane.of(batch, i, now) == lane, part -> add(tenant, lane, part));
         }
     }
 
     private synchronized void add(int tenant, Lane lane, WriteRequest.Part part) {
         Draft draft =
-                drafts.computeIfAbsent(lane, first -> new TreeMap<>())
-                        .computeIfAbsent(tenant, first -> new Draft());
+                drafts.computeIfAbsent(lane, first -> new TreeMap<>()).computeIfAbsent(tenant, first -> new Draft());
         draft.message.writeBytes(part.message());
         draft.samples += part.samples();
         draftBytes += part.message().length;
@@ -100,16 +98,8 @@ final class ForwardQueue {
 
     /** Closes the open requests. Called every second. */
     synchronized void finish() {
-        drafts.forEach(
-                (lane, all) ->
-                        all.forEach(
-                                (tenant, draft) ->
-                                        ready.add(
-                                                request(
-                                                        tenant,
-                                                        lane,
-                                                        draft.message.toByteArray(),
-                                                        draft.samples))));
+        drafts.forEach((lane, all) -> all.forEach(
+                (tenant, draft) -> ready.add(request(tenant, lane, draft.message.toByteArray(), draft.samples))));
         drafts.clear();
         memory.release(draftBytes);
         draftBytes = 0;
@@ -118,8 +108,7 @@ final class ForwardQueue {
     }
 
     private void makeRoom(Predicate<Request> mayGo) {
-        for (Iterator<Request> all = ready.iterator();
-                memory.used() > memory.limit() && all.hasNext(); ) {
+        for (Iterator<Request> all = ready.iterator(); memory.used() > memory.limit() && all.hasNext(); ) {
             Request request = all.next();
             if (mayGo.test(request)) {
                 all.remove();
@@ -134,18 +123,15 @@ final class ForwardQueue {
      * as refused if it has one series, or if the queue has no time for it.
      */
     synchronized void split(Request request) {
-        List<WriteRequest.Part> halves =
-                request.lane() == Lane.PUNCTUAL && memory.used() <= memory.limit() / 2
-                        ? WriteRequest.halves(
-                                Snappy.decompress(request.body(), Arrival.uncounted()))
-                        : List.of();
+        List<WriteRequest.Part> halves = request.lane() == Lane.PUNCTUAL && memory.used() <= memory.limit() / 2
+                ? WriteRequest.halves(Snappy.decompress(request.body(), Arrival.uncounted()))
+                : List.of();
         if (halves.isEmpty()) {
             refused(request);
         }
         for (int i = halves.size() - 1; i >= 0; i--) {
             WriteRequest.Part half = halves.get(i);
-            ready.addFirst(
-                    request(request.tenant(), request.lane(), half.message(), half.samples()));
+            ready.addFirst(request(request.tenant(), request.lane(), half.message(), half.samples()));
         }
     }
 

@@ -152,9 +152,7 @@ final class PeerSamples {
     /** The next request to the peer, if one is due. */
     Optional<Place> question(long nowMillis) {
         if (asked.isEmpty() && missing.isPresent()) {
-            asked =
-                    Optional.of(
-                            new Place(missing.get(), Integer.MIN_VALUE, StorePage.Cursor.FIRST));
+            asked = Optional.of(new Place(missing.get(), Integer.MIN_VALUE, StorePage.Cursor.FIRST));
             missing = Optional.empty();
             askedAt = nowMillis - PATIENCE_MILLIS;
         }

@@ -26,10 +26,7 @@ record Place(long fromMillis, int tenant, Cursor cursor) {
         long fromMillis = in.u64();
         int tenant = in.u32();
         int series = in.u32();
-        return new Place(
-                fromMillis,
-                tenant,
-                hasDay ? new Cursor(in.u64(), series, in.u32()) : behind(series));
+        return new Place(fromMillis, tenant, hasDay ? new Cursor(in.u64(), series, in.u32()) : behind(series));
     }
 
     Sink write(Sink out, boolean hasDay) {

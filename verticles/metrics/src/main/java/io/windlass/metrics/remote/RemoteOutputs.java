@@ -19,20 +19,12 @@ public final class RemoteOutputs {
      * @param to where samples go
      * @param clock milliseconds since 1970
      */
-    public RemoteOutputs(
-            Vertx vertx, Goals to, SampleHolding holding, SampleStores stores, LongSupplier clock) {
+    public RemoteOutputs(Vertx vertx, Goals to, SampleHolding holding, SampleStores stores, LongSupplier clock) {
         this.stores = stores;
         this.copies = new ReplicationWorker(vertx, holding, stores, clock);
-        this.forwarding =
-                to.forward()
-                        .map(
-                                one ->
-                                        new SampleForwarding(
-                                                vertx,
-                                                one,
-                                                to.egress(),
-                                                stores.room().forwarding(),
-                                                clock));
+        this.forwarding = to.forward()
+                .map(one -> new SampleForwarding(
+                        vertx, one, to.egress(), stores.room().forwarding(), clock));
     }
 
     /**
@@ -42,8 +34,7 @@ public final class RemoteOutputs {
      * @param forward another store that gets all samples
      * @param egress the way to it, and to the targets of scrapes
      */
-    public record Goals(
-            ClusterPeers nodes, Optional<RemoteWriteTarget> forward, EgressSettings egress) {}
+    public record Goals(ClusterPeers nodes, Optional<RemoteWriteTarget> forward, EgressSettings egress) {}
 
     /** The forwarding to a remote store, if one is configured. */
     public Optional<SampleForwarding> forwarding() {

@@ -38,8 +38,7 @@ public final class ReplicationWorker {
      *
      * @param clock milliseconds since 1970
      */
-    public ReplicationWorker(
-            Vertx vertx, SampleHolding holding, SampleStores stores, LongSupplier clock) {
+    public ReplicationWorker(Vertx vertx, SampleHolding holding, SampleStores stores, LongSupplier clock) {
         this.vertx = vertx;
         this.holding = holding;
         this.nodes = holding.nodes();
@@ -56,20 +55,17 @@ public final class ReplicationWorker {
             return Future.succeededFuture();
         }
         ReplicaLink link = nodes.links().apply(PeerLink.SAMPLES.number());
-        return workers.executeBlocking(
-                        () -> {
-                            SampleReplication copies =
-                                    new SampleReplication(link, holding, stores, clock);
-                            copies.begin();
-                            return copies;
-                        })
+        return workers.executeBlocking(() -> {
+                    SampleReplication copies = new SampleReplication(link, holding, stores, clock);
+                    copies.begin();
+                    return copies;
+                })
                 .onFailure(trouble -> holding.giveUp())
-                .map(
-                        copies -> {
-                            link.open((node, message) -> received(copies, node, message));
-                            vertx.setPeriodic(0, TURN_MILLIS, timer -> turn(copies));
-                            return null;
-                        });
+                .map(copies -> {
+                    link.open((node, message) -> received(copies, node, message));
+                    vertx.setPeriodic(0, TURN_MILLIS, timer -> turn(copies));
+                    return null;
+                });
     }
 
     private void turn(SampleReplication copies) {
@@ -90,11 +86,10 @@ public final class ReplicationWorker {
             return;
         }
         waiting.acquire(message.length);
-        workers.executeBlocking(
-                        () -> {
-                            copies.received(node, message);
-                            return null;
-                        })
+        workers.executeBlocking(() -> {
+                    copies.received(node, message);
+                    return null;
+                })
                 .onFailure(trouble -> warn(node, trouble))
                 .onComplete(done -> waiting.release(message.length));
     }

@@ -54,34 +54,24 @@ public final class SampleForwarding {
 
     /** Creates the sender without starting it. */
     public SampleForwarding(
-            Vertx vertx,
-            RemoteWriteTarget to,
-            EgressSettings egress,
-            MemoryPool memory,
-            LongSupplier clock) {
+            Vertx vertx, RemoteWriteTarget to, EgressSettings egress, MemoryPool memory, LongSupplier clock) {
         this.queue = new ForwardQueue(memory, clock);
         this.vertx = vertx;
         this.to = to;
         this.clock = clock;
         this.client =
-                new Egress(
-                        vertx,
-                        egress,
-                        new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS),
-                        new PoolOptions());
+                new Egress(vertx, egress, new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS), new PoolOptions());
     }
 
     /** Begins with the samples that come from now on. */
     public void start(SampleStores stores) {
         stores.whenAdded(queue::add);
-        vertx.setPeriodic(
-                TURN_MILLIS,
-                timer -> {
-                    if (!end.future().isComplete()) {
-                        queue.finish();
-                        send();
-                    }
-                });
+        vertx.setPeriodic(TURN_MILLIS, timer -> {
+            if (!end.future().isComplete()) {
+                queue.finish();
+                send();
+            }
+        });
     }
 
     /** The samples that the other store has taken. */
@@ -170,8 +160,7 @@ public final class SampleForwarding {
             LOG.warn("{} is unreachable; samples are queued: {}", Urls.masked(to.url()), why);
         }
         pauseMillis = Math.min(PAUSE_MILLIS_MAX, Math.max(TURN_MILLIS, 2 * pauseMillis));
-        vertx.setTimer(
-                Math.max(pauseMillis, TimeUnit.SECONDS.toMillis(secondsMin)), timer -> goOn());
+        vertx.setTimer(Math.max(pauseMillis, TimeUnit.SECONDS.toMillis(secondsMin)), timer -> goOn());
         if (isStopping) {
             end.tryComplete();
         }
@@ -194,8 +183,6 @@ public final class SampleForwarding {
             }
         }
         send();
-        return end.future()
-                .timeout(LAST_SECONDS, TimeUnit.SECONDS)
-                .transform(done -> client.close());
+        return end.future().timeout(LAST_SECONDS, TimeUnit.SECONDS).transform(done -> client.close());
     }
 }

@@ -68,9 +68,7 @@ public final class SampleHolding {
         }
         SampleReplication copies = replication.get();
         // An empty disk counts only in a cluster of which some nodes have never started.
-        return isPartial()
-                ? nodes.placed().get().isEmpty() && copies.isAmongNewNodes()
-                : !copies.isStarting();
+        return isPartial() ? nodes.placed().get().isEmpty() && copies.isAmongNewNodes() : !copies.isStarting();
     }
 
     /** The other nodes that answer, and say that they have all samples. */

@@ -82,8 +82,7 @@ public final class SampleReplication {
      *
      * @param clock milliseconds since 1970
      */
-    public SampleReplication(
-            ReplicaLink link, SampleHolding holding, SampleStores stores, LongSupplier clock)
+    public SampleReplication(ReplicaLink link, SampleHolding holding, SampleStores stores, LongSupplier clock)
             throws IOException {
         this.link = link;
         this.others = holding.nodes().others();
@@ -110,20 +109,17 @@ public final class SampleReplication {
     /** Runs {@code work} on the state of one other node, under its lock. */
     private <T> T of(String node, Function<PeerSamples, T> work) {
         PeerSamples arrival =
-                arrivals.computeIfAbsent(
-                        node, name -> new PeerSamples(fetched.getOrDefault(name, newest)));
+                arrivals.computeIfAbsent(node, name -> new PeerSamples(fetched.getOrDefault(name, newest)));
         synchronized (arrival) {
             return work.apply(arrival);
         }
     }
 
     private void tell(String node, Consumer<PeerSamples> news) {
-        of(
-                node,
-                arrival -> {
-                    news.accept(arrival);
-                    return null;
-                });
+        of(node, arrival -> {
+            news.accept(arrival);
+            return null;
+        });
     }
 
     /** Sends samples that have been added here. Any thread. */
@@ -137,16 +133,13 @@ public final class SampleReplication {
             send(new byte[0]);
             return;
         }
-        WriteRequest.write(
-                batch,
-                part -> {
-                    byte[] samples = Snappy.compress(part.message());
-                    send(
-                            new Sink(Integer.BYTES + samples.length)
-                                    .u32(tenant)
-                                    .raw(samples)
-                                    .toBytes());
-                });
+        WriteRequest.write(batch, part -> {
+            byte[] samples = Snappy.compress(part.message());
+            send(new Sink(Integer.BYTES + samples.length)
+                    .u32(tenant)
+                    .raw(samples)
+                    .toBytes());
+        });
     }
 
     private synchronized void send(byte[] samples) {
@@ -175,13 +168,9 @@ public final class SampleReplication {
 
     /** Whether most nodes answer, all of them on empty disks, and this one has their samples. */
     boolean isAmongNewNodes() {
-        List<String> heard =
-                others.stream()
-                        .filter(
-                                node ->
-                                        link.isReachable(node)
-                                                && of(node, one -> one.isHeardSince(start)))
-                        .toList();
+        List<String> heard = others.stream()
+                .filter(node -> link.isReachable(node) && of(node, one -> one.isHeardSince(start)))
+                .toList();
         return 2 * (heard.size() + 1) > others.size() + 1
                 && heard.stream().allMatch(node -> of(node, one -> one.isNew() && !one.isBehind()));
     }
@@ -201,11 +190,7 @@ public final class SampleReplication {
     boolean isHandedOver() {
         List<String> holders = holders();
         return !holders.isEmpty()
-                && holders.stream()
-                        .allMatch(
-                                node ->
-                                        link.isReachable(node)
-                                                && of(node, one -> one.hasAllOf(start)));
+                && holders.stream().allMatch(node -> link.isReachable(node) && of(node, one -> one.hasAllOf(start)));
     }
 
     /**
@@ -217,13 +202,10 @@ public final class SampleReplication {
             others.forEach(node -> tell(node, one -> one.missing(0)));
         }
         boolean hasSource = complete().stream().anyMatch(node -> of(node, PeerSamples::isComplete));
-        isFetching =
-                !others.stream()
-                        .filter(
-                                node ->
-                                        link.isReachable(node)
-                                                || (!hasSource && holders().contains(node)))
-                        .allMatch(node -> of(node, PeerSamples::isComplete));
+        isFetching = !others.stream()
+                .filter(node ->
+                        link.isReachable(node) || (!hasSource && holders().contains(node)))
+                .allMatch(node -> of(node, PeerSamples::isComplete));
         return !isFetching;
     }
 
@@ -317,8 +299,7 @@ public final class SampleReplication {
         store.checkRoom();
         try (Arrival memory = stores.room().arrivalOfCopies()) {
             byte[] message = Snappy.decompress(in.raw(in.remaining()), memory);
-            return WriteRequest.store(
-                                    message, store.batch(memory), metadata -> {}, store::addCopies)
+            return WriteRequest.store(message, store.batch(memory), metadata -> {}, store::addCopies)
                             .refused()
                     == 0;
         }
@@ -334,12 +315,10 @@ public final class SampleReplication {
         int tenant = left.get(0);
         Cursor cursor = tenant == wanted.tenant() ? wanted.cursor() : Cursor.FIRST;
         StorePage page = stores.of(tenant).catchUp().read(wanted.fromMillis(), cursor);
-        Place after =
-                left.size() == 1
-                        ? Place.END
-                        : new Place(wanted.fromMillis(), left.get(1), Cursor.FIRST);
-        Place next =
-                page.next().map(at -> new Place(wanted.fromMillis(), tenant, at)).orElse(after);
+        Place after = left.size() == 1 ? Place.END : new Place(wanted.fromMillis(), left.get(1), Cursor.FIRST);
+        Place next = page.next()
+                .map(at -> new Place(wanted.fromMillis(), tenant, at))
+                .orElse(after);
         return next.write(answer, true).u32(tenant).raw(page.bytes());
     }
 

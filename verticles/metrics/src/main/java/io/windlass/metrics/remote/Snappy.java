@@ -31,21 +31,17 @@ public final class Snappy {
             int length = SnappyDecompressor.getUncompressedLength(body, 0);
             if (length < 0 || length > MESSAGE_BYTES_MAX) {
                 throw new WireException(
-                        "the message has more than "
-                                + MESSAGE_BYTES_MAX
-                                + " bytes: send fewer samples");
+                        "the message has more than " + MESSAGE_BYTES_MAX + " bytes: send fewer samples");
             }
             arrival.take(length);
             byte[] message = new byte[length];
-            int count =
-                    new SnappyDecompressor().decompress(body, 0, body.length, message, 0, length);
+            int count = new SnappyDecompressor().decompress(body, 0, body.length, message, 0, length);
             if (count != length) {
                 throw new WireException("the body ends too early");
             }
             return message;
         } catch (MalformedInputException | IndexOutOfBoundsException malformed) {
-            throw new WireException(
-                    "the body is not compressed with snappy: send remote_write 1.0");
+            throw new WireException("the body is not compressed with snappy: send remote_write 1.0");
         }
     }
 }

@@ -20,16 +20,9 @@ record StoreAnswer(int status, String words, long retryAfterSeconds) {
 
     static Future<StoreAnswer> read(HttpClientResponse response) {
         Buffer words = Buffer.buffer();
-        response.handler(
-                piece ->
-                        words.appendBuffer(
-                                piece, 0, Math.min(piece.length(), WORDS_MAX - words.length())));
+        response.handler(piece -> words.appendBuffer(piece, 0, Math.min(piece.length(), WORDS_MAX - words.length())));
         return response.end()
-                .map(
-                        end ->
-                                new StoreAnswer(
-                                        response.statusCode(),
-                                        words.toString().strip(),
-                                        RetryAfter.seconds(response)));
+                .map(end ->
+                        new StoreAnswer(response.statusCode(), words.toString().strip(), RetryAfter.seconds(response)));
     }
 }

@@ -76,36 +76,28 @@ final class Discovery {
 
     private Future<Found> ask(int tenant, TargetSource source, Found before, Arrival arrival) {
         if (source instanceof TargetSource.Listing listing) {
-            return client.list(tenant, listing, arrival)
-                    .compose(bytes -> listed(bytes, name(source)));
+            return client.list(tenant, listing, arrival).compose(bytes -> listed(bytes, name(source)));
         }
         if (source instanceof TargetSource.DnsName name) {
             return dns.groups(client.as(tenant), name)
-                    .map(
-                            groups ->
-                                    groups.isEmpty()
-                                            ? Found.NOTHING.failed(name.name() + ": no records")
-                                            : Found.of(groups));
+                    .map(groups ->
+                            groups.isEmpty() ? Found.NOTHING.failed(name.name() + ": no records") : Found.of(groups));
         }
         if (client.as(tenant) != Principal.OWNER) {
             return Future.failedFuture(Scrapes.NO_FILES);
         }
-        return around.vertx()
-                .executeBlocking(
-                        () -> files((TargetSource.LocalFiles) source, before, arrival), false);
+        return around.vertx().executeBlocking(() -> files((TargetSource.LocalFiles) source, before, arrival), false);
     }
 
     private Future<Found> listed(byte[] bytes, String url) {
         if (bytes.length == 0) {
             return Future.failedFuture("the answer is empty");
         }
-        return around.workers()
-                .executeBlocking(() -> Found.of(TargetGroup.list(bytes, "__meta_url", url)), false);
+        return around.workers().executeBlocking(() -> Found.of(TargetGroup.list(bytes, "__meta_url", url)), false);
     }
 
     /** A file that cannot be read keeps its targets, and costs no other file its own. */
-    private static Found files(TargetSource.LocalFiles source, Found before, Arrival arrival)
-            throws IOException {
+    private static Found files(TargetSource.LocalFiles source, Found before, Arrival arrival) throws IOException {
         Map<String, Part> parts = new TreeMap<>();
         List<Path> files = source.isPattern() ? matching(source) : List.of(Path.of(source.path()));
         String error = files.isEmpty() ? source.path() + ": no file matches" : "";
@@ -133,9 +125,7 @@ final class Discovery {
         PathMatcher names = source.names();
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> all =
-                Files.newDirectoryStream(
-                        Path.of(source.path()).getParent(),
-                        one -> names.matches(one.getFileName()))) {
+                Files.newDirectoryStream(Path.of(source.path()).getParent(), one -> names.matches(one.getFileName()))) {
             for (Path file : all) {
                 files.add(file);
                 if (files.size() > FILES_MAX) {

@@ -61,40 +61,30 @@ public final class DnsDiscovery {
     private Future<List<TargetGroup>> first(int tenant, DnsName source, List<String> names) {
         List<String> others = names.subList(1, names.size());
         return records(tenant, source, names.get(0))
-                .recover(
-                        why ->
-                                why instanceof DnsException refused
-                                                && refused.code() == DnsResponseCode.NXDOMAIN
-                                        ? Future.succeededFuture(Stream.empty())
-                                        : Future.failedFuture(why))
+                .recover(why -> why instanceof DnsException refused && refused.code() == DnsResponseCode.NXDOMAIN
+                        ? Future.succeededFuture(Stream.empty())
+                        : Future.failedFuture(why))
                 // Servers rotate their records, which is no change.
-                .map(all -> all.sorted(Comparator.comparing(one -> one.targets().get(0))).toList())
-                .compose(
-                        groups ->
-                                groups.isEmpty() && !others.isEmpty()
-                                        ? first(tenant, source, others)
-                                        : Future.succeededFuture(groups));
+                .map(all -> all.sorted(Comparator.comparing(one -> one.targets().get(0)))
+                        .toList())
+                .compose(groups -> groups.isEmpty() && !others.isEmpty()
+                        ? first(tenant, source, others)
+                        : Future.succeededFuture(groups));
     }
 
     private Future<Stream<TargetGroup>> records(int tenant, DnsName source, String name) {
-        Function<List<String>, Stream<TargetGroup>> addresses =
-                all ->
-                        all.stream()
-                                .filter(address -> mayReach(tenant, address))
-                                .map(address -> group(source, address, source.port(), Map.of()));
+        Function<List<String>, Stream<TargetGroup>> addresses = all -> all.stream()
+                .filter(address -> mayReach(tenant, address))
+                .map(address -> group(source, address, source.port(), Map.of()));
         return switch (source.type()) {
             case A -> client().resolveA(name).map(addresses);
             case AAAA -> client().resolveAAAA(name).map(addresses);
-            case SRV ->
-                    client().resolveSRV(name)
-                            .map(all -> all.stream().map(one -> service(source, one)));
+            case SRV -> client().resolveSRV(name).map(all -> all.stream().map(one -> service(source, one)));
             case MX ->
-                    client().resolveMX(name)
-                            .map(all -> all.stream().map(MxRecord::name))
-                            .map(all -> all.map(host -> host(source, "mx", host)));
-            case NS ->
-                    client().resolveNS(name)
-                            .map(all -> all.stream().map(host -> host(source, "ns", host)));
+                client().resolveMX(name)
+                        .map(all -> all.stream().map(MxRecord::name))
+                        .map(all -> all.map(host -> host(source, "mx", host)));
+            case NS -> client().resolveNS(name).map(all -> all.stream().map(host -> host(source, "ns", host)));
         };
     }
 
@@ -106,18 +96,16 @@ public final class DnsDiscovery {
     }
 
     private static TargetGroup service(DnsName source, SrvRecord record) {
-        Map<String, String> meta =
-                Map.of(
-                        "__meta_dns_srv_record_target",
-                        bare(record.target()) + ".",
-                        "__meta_dns_srv_record_port",
-                        Integer.toString(record.port()));
+        Map<String, String> meta = Map.of(
+                "__meta_dns_srv_record_target",
+                bare(record.target()) + ".",
+                "__meta_dns_srv_record_port",
+                Integer.toString(record.port()));
         return group(source, bare(record.target()), record.port(), meta);
     }
 
     private static TargetGroup host(DnsName source, String type, String host) {
-        Map<String, String> meta =
-                Map.of("__meta_dns_" + type + "_record_target", bare(host) + ".");
+        Map<String, String> meta = Map.of("__meta_dns_" + type + "_record_target", bare(host) + ".");
         return group(source, bare(host), source.port(), meta);
     }
 
@@ -125,17 +113,12 @@ public final class DnsDiscovery {
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     }
 
-    private static TargetGroup group(
-            DnsName source, String host, int port, Map<String, String> meta) {
+    private static TargetGroup group(DnsName source, String host, int port, Map<String, String> meta) {
         Map<String, String> labels = new HashMap<>(meta);
         labels.put("__meta_dns_name", source.name());
-        String shown =
-                host.contains(":")
-                        ? "["
-                                + NetUtil.bytesToIpAddress(
-                                        NetUtil.createByteArrayFromIpAddressString(host))
-                                + "]"
-                        : host;
+        String shown = host.contains(":")
+                ? "[" + NetUtil.bytesToIpAddress(NetUtil.createByteArrayFromIpAddressString(host)) + "]"
+                : host;
         return new TargetGroup(List.of(shown + ":" + port), labels);
     }
 }

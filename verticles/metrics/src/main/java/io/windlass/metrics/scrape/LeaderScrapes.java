@@ -27,8 +27,7 @@ public final class LeaderScrapes {
         this.nodes = nodes;
         this.notes = notes;
         this.workers = vertx.createSharedWorkerExecutor("samples-jobs", 1);
-        this.timer =
-                vertx.setPeriodic(FOLLOW_MILLIS, each -> workers.executeBlocking(this::follow));
+        this.timer = vertx.setPeriodic(FOLLOW_MILLIS, each -> workers.executeBlocking(this::follow));
     }
 
     /** Takes the jobs of a tenant as they are now. */

@@ -112,8 +112,7 @@ public final class Scrape {
      * @throws WireException if the page cannot be read; none of its samples are kept
      * @throws QueryException if it breaks a rule of the job; none are kept either
      */
-    synchronized int succeeded(
-            SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
+    synchronized int succeeded(SampleStore store, Page page, long startMillis, long tookMillis, Arrival arrival) {
         if (isEnded) {
             return 0;
         }
@@ -245,9 +244,7 @@ public final class Scrape {
             Map<String, String> scraped = Exposition.written(series);
             Exposition.normalize(type, scraped);
             Known one =
-                    keyedBy.stored(scraped, target.labels())
-                            .map(Scrape::keyed)
-                            .orElseGet(() -> new Known(DROPPED));
+                    keyedBy.stored(scraped, target.labels()).map(Scrape::keyed).orElseGet(() -> new Known(DROPPED));
             Known before = former.get(series);
             if (before != null && one.key.length > 0 && Arrays.equals(before.key, one.key)) {
                 known.put(series, former.remove(series));
@@ -264,15 +261,9 @@ public final class Scrape {
             MetricMetadata.Entry old = metadata.find(target.tenant(), metric);
             if (what.equals("TYPE")) {
                 type = words.equals("untyped") ? "unknown" : words;
-                metadata.put(
-                        target.tenant(),
-                        metric,
-                        new MetricMetadata.Entry(type, old.help(), old.unit()));
+                metadata.put(target.tenant(), metric, new MetricMetadata.Entry(type, old.help(), old.unit()));
             } else if (what.equals("HELP")) {
-                metadata.put(
-                        target.tenant(),
-                        metric,
-                        new MetricMetadata.Entry(old.type(), words, old.unit()));
+                metadata.put(target.tenant(), metric, new MetricMetadata.Entry(old.type(), words, old.unit()));
             }
         }
     }
@@ -281,15 +272,13 @@ public final class Scrape {
     private void end(SampleStore store, SampleBatch batch, long timeMillis) {
         former.forEach((series, one) -> end(store, batch, series, one, timeMillis));
         former = Map.of();
-        known.entrySet()
-                .removeIf(
-                        entry -> {
-                            boolean isGone = entry.getValue().round != round;
-                            if (isGone) {
-                                end(store, batch, entry.getKey(), entry.getValue(), timeMillis);
-                            }
-                            return isGone;
-                        });
+        known.entrySet().removeIf(entry -> {
+            boolean isGone = entry.getValue().round != round;
+            if (isGone) {
+                end(store, batch, entry.getKey(), entry.getValue(), timeMillis);
+            }
+            return isGone;
+        });
         if (known.isEmpty()) {
             // A hash table never shrinks.
             known = new HashMap<>();
@@ -317,11 +306,10 @@ public final class Scrape {
             figures.put("scrape_sample_limit", target.options().limits().samples());
             figures.put("scrape_body_size_bytes", counts.bytes);
         }
-        figures.forEach(
-                (name, value) -> {
-                    batch.series(target.labels().with(Labels.METRIC, name));
-                    batch.add(time, Series.isStale(up) ? STALE : value.doubleValue());
-                });
+        figures.forEach((name, value) -> {
+            batch.series(target.labels().with(Labels.METRIC, name));
+            batch.add(time, Series.isStale(up) ? STALE : value.doubleValue());
+        });
         counts = new Counts();
     }
 }

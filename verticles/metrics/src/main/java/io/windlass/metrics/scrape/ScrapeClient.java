@@ -50,51 +50,35 @@ public final class ScrapeClient {
     Future<Scrape.Page> metrics(Target target, Arrival arrival) {
         ScrapeOptions options = target.options();
         Map<String, String> headers = new HashMap<>(options.headers());
-        headers.put(
-                "X-Prometheus-Scrape-Timeout-Seconds",
-                Numbers.plain(target.timeoutMillis() / MILLIS));
+        headers.put("X-Prometheus-Scrape-Timeout-Seconds", Numbers.plain(target.timeoutMillis() / MILLIS));
         long limit = options.limits().bodyBytes();
         int bytesMax = limit == 0 ? BYTES_MAX : (int) Math.min(limit, BYTES_MAX);
         return connections.get(
-                new HttpCall(
-                        "GET", target.address(), headers, "", as(target.tenant()), options.http()),
+                new HttpCall("GET", target.address(), headers, "", as(target.tenant()), options.http()),
                 target.timeoutMillis(),
-                response ->
-                        ResponseBody.read(
-                                        response,
-                                        bytesMax,
-                                        bytes -> arrival.take((long) PAGE_EXPANSION * bytes))
-                                .map(body -> page(response, body, options)));
+                response -> ResponseBody.read(response, bytesMax, bytes -> arrival.take((long) PAGE_EXPANSION * bytes))
+                        .map(body -> page(response, body, options)));
     }
 
-    private static Scrape.Page page(
-            HttpClientResponse response, Buffer body, ScrapeOptions options) {
+    private static Scrape.Page page(HttpClientResponse response, Buffer body, ScrapeOptions options) {
         String type = response.getHeader(HttpHeaders.CONTENT_TYPE);
-        boolean isKnown =
-                type != null && type.matches("(text/plain|application/openmetrics-text).*");
+        boolean isKnown = type != null && type.matches("(text/plain|application/openmetrics-text).*");
         return new Scrape.Page(
-                body.toString(StandardCharsets.UTF_8),
-                isKnown ? type : options.fallbackType(),
-                body.length());
+                body.toString(StandardCharsets.UTF_8), isKnown ? type : options.fallbackType(), body.length());
     }
 
     /** A list of targets. */
     Future<byte[]> list(int tenant, TargetSource.Listing listing, Arrival arrival) {
-        Map<String, String> headers =
-                Map.of(
-                        "Accept",
-                        "application/json",
-                        "X-Prometheus-Refresh-Interval-Seconds",
-                        Numbers.plain(listing.refreshMillis() / MILLIS));
+        Map<String, String> headers = Map.of(
+                "Accept",
+                "application/json",
+                "X-Prometheus-Refresh-Interval-Seconds",
+                Numbers.plain(listing.refreshMillis() / MILLIS));
         return connections.get(
                 new HttpCall("GET", listing.url(), headers, "", as(tenant), listing.http()),
                 LIST_MILLIS,
-                response ->
-                        ResponseBody.read(
-                                        response,
-                                        BYTES_MAX,
-                                        bytes -> arrival.take((long) LIST_EXPANSION * bytes))
-                                .map(Buffer::getBytes));
+                response -> ResponseBody.read(response, BYTES_MAX, bytes -> arrival.take((long) LIST_EXPANSION * bytes))
+                        .map(Buffer::getBytes));
     }
 
     /** The tenant with whose rights the jobs of {@code tenant} reach addresses and list files. */

@@ -42,61 +42,45 @@ final class ScrapeConnections {
         this.context = context;
         for (int size : POOL_SIZES) {
             HttpClientOptions options =
-                    new HttpClientOptions()
-                            .setConnectTimeout(CONNECT_MILLIS)
-                            .setDecompressionSupported(true);
+                    new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setDecompressionSupported(true);
             PoolOptions pool = new PoolOptions().setHttp1MaxSize(size);
             pools.put(size, new HttpExchanges(vertx, new Egress(vertx, settings, options, pool)));
         }
     }
 
-    <T> Future<T> get(
-            HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
+    <T> Future<T> get(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
         Promise<T> page = Promise.promise();
-        String server =
-                HttpUrl.read(call.url()).map(url -> url.host() + ":" + url.port()).orElse("");
-        context.runOnContext(
-                begin -> {
-                    int count = Math.min(busy.merge(server, 1, Integer::sum), pools.lastKey());
-                    Future.succeededFuture(pools.ceilingEntry(count).getValue())
-                            .compose(pool -> send(pool, call, timeoutMillis, reader))
-                            .onComplete(done -> context.runOnContext(end -> release(server)))
-                            .recover(why -> Future.failedFuture(explained(why, timeoutMillis)))
-                            .onComplete(page);
-                });
+        String server = HttpUrl.read(call.url())
+                .map(url -> url.host() + ":" + url.port())
+                .orElse("");
+        context.runOnContext(begin -> {
+            int count = Math.min(busy.merge(server, 1, Integer::sum), pools.lastKey());
+            Future.succeededFuture(pools.ceilingEntry(count).getValue())
+                    .compose(pool -> send(pool, call, timeoutMillis, reader))
+                    .onComplete(done -> context.runOnContext(end -> release(server)))
+                    .recover(why -> Future.failedFuture(explained(why, timeoutMillis)))
+                    .onComplete(page);
+        });
         return page.future();
     }
 
     /** Asks again if the server closes an idle connection just as the request goes out. */
     private static <T> Future<T> send(
-            HttpExchanges pool,
-            HttpCall call,
-            long timeoutMillis,
-            Function<HttpClientResponse, Future<T>> reader) {
+            HttpExchanges pool, HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
         long start = System.nanoTime();
         AtomicBoolean isAnswered = new AtomicBoolean();
-        return pool.send(
-                        call,
-                        timeoutMillis,
-                        reader.andThen(
-                                body -> {
-                                    isAnswered.set(true);
-                                    return body;
-                                }))
-                .recover(
-                        why -> {
-                            long left =
-                                    timeoutMillis
-                                            - TimeUnit.NANOSECONDS.toMillis(
-                                                    System.nanoTime() - start);
-                            boolean isClosed =
-                                    why instanceof HttpClosedException
-                                            || String.valueOf(why.getMessage())
-                                                    .contains("Connection reset");
-                            return isClosed && !isAnswered.get() && left > 0
-                                    ? pool.send(call, left, reader)
-                                    : Future.failedFuture(why);
-                        });
+        return pool.send(call, timeoutMillis, reader.andThen(body -> {
+                    isAnswered.set(true);
+                    return body;
+                }))
+                .recover(why -> {
+                    long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+                    boolean isClosed = why instanceof HttpClosedException
+                            || String.valueOf(why.getMessage()).contains("Connection reset");
+                    return isClosed && !isAnswered.get() && left > 0
+                            ? pool.send(call, left, reader)
+                            : Future.failedFuture(why);
+                });
     }
 
     private void release(String server) {
@@ -105,8 +89,7 @@ final class ScrapeConnections {
 
     private static Throwable explained(Throwable why, long timeoutMillis) {
         return why instanceof TimeoutException
-                ? new TimeoutException(
-                        "the time-out of " + Durations.text(timeoutMillis) + " has passed")
+                ? new TimeoutException("the time-out of " + Durations.text(timeoutMillis) + " has passed")
                 : why;
     }
 }

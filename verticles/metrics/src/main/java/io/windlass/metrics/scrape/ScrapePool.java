@@ -47,11 +47,7 @@ public final class ScrapePool {
      *
      * @param places one for each target that the node may still scrape
      */
-    record Shared(
-            Scraper.Surroundings around,
-            ScrapeClient client,
-            Discovery discovery,
-            Semaphore places) {}
+    record Shared(Scraper.Surroundings around, ScrapeClient client, Discovery discovery, Semaphore places) {}
 
     /**
      * The targets of a job.
@@ -60,11 +56,7 @@ public final class ScrapePool {
      * @param errors why targets may be missing
      */
     public record Status(
-            String name,
-            List<Scraper> active,
-            List<Labels> dropped,
-            int droppedCount,
-            List<String> errors) {}
+            String name, List<Scraper> active, List<Labels> dropped, int droppedCount, List<String> errors) {}
 
     /** A target that stays the same keeps its scraper, so that its series have no gap. */
     private record Identity(String address, Labels labels) {}
@@ -124,15 +116,13 @@ public final class ScrapePool {
         if (!shortage.isEmpty() && now - alignedNanos > RETRY_NANOS) {
             align();
         }
-        watches.forEach(
-                (source, watch) -> {
-                    if (!watch.isReading && now - watch.dueNanos >= 0) {
-                        watch.isReading = true;
-                        watch.dueNanos =
-                                now + TimeUnit.MILLISECONDS.toNanos(source.refreshMillis());
-                        read(source, watch);
-                    }
-                });
+        watches.forEach((source, watch) -> {
+            if (!watch.isReading && now - watch.dueNanos >= 0) {
+                watch.isReading = true;
+                watch.dueNanos = now + TimeUnit.MILLISECONDS.toNanos(source.refreshMillis());
+                read(source, watch);
+            }
+        });
     }
 
     private void read(TargetSource source, Watch watch) {
@@ -174,10 +164,9 @@ public final class ScrapePool {
         memory = counted;
         long limit = job.rules().options().limits().targets();
         int count = selection.kept.size();
-        refusal =
-                Limits.exceeds(count, limit)
-                        ? "target_limit exceeded (" + count + " targets, limit " + limit + ")"
-                        : "";
+        refusal = Limits.exceeds(count, limit)
+                ? "target_limit exceeded (" + count + " targets, limit " + limit + ")"
+                : "";
         scrape(selection.kept);
         publish();
         return true;
@@ -210,17 +199,17 @@ public final class ScrapePool {
         }
         if (kept.isPresent()) {
             Target target = kept.get();
-            counted.take(
-                    (long) TARGET_BYTES
-                            + discovered.bytes()
-                            + target.labels().bytes()
-                            + target.address().length());
+            counted.take((long) TARGET_BYTES
+                    + discovered.bytes()
+                    + target.labels().bytes()
+                    + target.address().length());
             into.kept.putIfAbsent(new Identity(target.address(), target.labels()), target);
             return;
         }
         into.droppedCount++;
         if (into.droppedCount <= DROPPED_MAX
-                && !Limits.exceeds(into.droppedCount, job.rules().options().limits().dropped())) {
+                && !Limits.exceeds(
+                        into.droppedCount, job.rules().options().limits().dropped())) {
             counted.take(discovered.bytes());
             into.dropped.add(discovered);
         }
@@ -234,18 +223,17 @@ public final class ScrapePool {
             }
         }
         shortage = "";
-        wanted.forEach(
-                (identity, target) -> {
-                    if (scrapers.containsKey(identity)) {
-                        scrapers.get(identity).change(target);
-                    } else if (shared.places().tryAcquire()) {
-                        Scraper scraper = new Scraper(shared.around(), target, this::page);
-                        scrapers.put(identity, scraper);
-                        scraper.start();
-                    } else {
-                        shortage = "targets wait: a node scrapes " + Scrapes.TARGETS_MAX;
-                    }
-                });
+        wanted.forEach((identity, target) -> {
+            if (scrapers.containsKey(identity)) {
+                scrapers.get(identity).change(target);
+            } else if (shared.places().tryAcquire()) {
+                Scraper scraper = new Scraper(shared.around(), target, this::page);
+                scrapers.put(identity, scraper);
+                scraper.start();
+            } else {
+                shortage = "targets wait: a node scrapes " + Scrapes.TARGETS_MAX;
+            }
+        });
     }
 
     private Future<Scrape.Page> page(Target target, Arrival arrival) {
@@ -260,12 +248,7 @@ public final class ScrapePool {
         errors.stream()
                 .filter(error -> !status.errors().contains(error))
                 .forEach(error -> LOG.warn("scrape job {}: {}", job.name(), error));
-        status =
-                new Status(
-                        job.name(),
-                        List.copyOf(scrapers.values()),
-                        selection.dropped,
-                        selection.droppedCount,
-                        errors);
+        status = new Status(
+                job.name(), List.copyOf(scrapers.values()), selection.dropped, selection.droppedCount, errors);
     }
 }

@@ -88,14 +88,12 @@ public final class Scraper {
         boolean isRetimed = changed.intervalMillis() != target().intervalMillis();
         scrape.change(changed);
         if (isRetimed) {
-            around.context()
-                    .runOnContext(
-                            now -> {
-                                lastDue = 0;
-                                if (around.vertx().cancelTimer(timer)) {
-                                    waitForNext();
-                                }
-                            });
+            around.context().runOnContext(now -> {
+                lastDue = 0;
+                if (around.vertx().cancelTimer(timer)) {
+                    waitForNext();
+                }
+            });
         }
     }
 
@@ -105,22 +103,19 @@ public final class Scraper {
      * @param isHandedOver whether another node goes on, so that no series has ended
      */
     void stop(boolean isHandedOver) {
-        around.context()
-                .runOnContext(
-                        end -> {
-                            isStopped = true;
-                            around.vertx().cancelTimer(timer);
-                        });
-        keep(
-                () -> {
-                    SampleStore store = around.stores().of(target().tenant());
-                    if (isHandedOver) {
-                        scrape.handedOver(store);
-                    } else {
-                        scrape.ended(store, around.clock().getAsLong());
-                    }
-                    return null;
-                });
+        around.context().runOnContext(end -> {
+            isStopped = true;
+            around.vertx().cancelTimer(timer);
+        });
+        keep(() -> {
+            SampleStore store = around.stores().of(target().tenant());
+            if (isHandedOver) {
+                scrape.handedOver(store);
+            } else {
+                scrape.ended(store, around.clock().getAsLong());
+            }
+            return null;
+        });
     }
 
     /** A scrape that has lasted into the next interval is followed by another at once. */
@@ -143,19 +138,17 @@ public final class Scraper {
         long start = Math.abs(now - due) <= LATE_MILLIS ? due : now;
         Arrival arrival = around.stores().room().arrival(target().tenant());
         fetch.page(target(), arrival)
-                .transform(
-                        done -> {
-                            long took = around.clock().getAsLong() - now;
-                            return done.succeeded()
-                                    ? keep(() -> succeeded(done.result(), start, took, arrival))
-                                    : keep(() -> failed(done.cause(), start, took));
-                        })
+                .transform(done -> {
+                    long took = around.clock().getAsLong() - now;
+                    return done.succeeded()
+                            ? keep(() -> succeeded(done.result(), start, took, arrival))
+                            : keep(() -> failed(done.cause(), start, took));
+                })
                 .onComplete(done -> arrival.close())
                 .onComplete(done -> around.context().runOnContext(next -> waitForNext()));
     }
 
-    private Void succeeded(Scrape.Page page, long start, long took, Arrival arrival)
-            throws IOException {
+    private Void succeeded(Scrape.Page page, long start, long took, Arrival arrival) throws IOException {
         try {
             SampleStore store = around.stores().of(target().tenant());
             int refused = scrape.succeeded(store, page, start, took, arrival);

@@ -16,8 +16,7 @@ import java.util.concurrent.Semaphore;
  */
 public final class Scrapes {
     /** The reason why a job of another tenant names no file. */
-    public static final String NO_FILES =
-            "only tenant 0 may name files of the host: use http, and give secrets inline";
+    public static final String NO_FILES = "only tenant 0 may name files of the host: use http, and give secrets inline";
 
     static final int TARGETS_MAX = 10_000;
 
@@ -51,13 +50,14 @@ public final class Scrapes {
 
     /** Scrapes the jobs of these texts and no others of the tenant. */
     public void follow(int tenant, Map<String, String> wanted) {
-        tenants.computeIfAbsent(tenant, first -> new TenantJobs(tenant, shared))
-                .follow(wanted, false);
+        tenants.computeIfAbsent(tenant, first -> new TenantJobs(tenant, shared)).follow(wanted, false);
     }
 
     /** The tenants whose jobs this node scrapes. */
     List<Integer> tenants() {
-        return tenants.keySet().stream().filter(tenant -> !tenants.get(tenant).isEmpty()).toList();
+        return tenants.keySet().stream()
+                .filter(tenant -> !tenants.get(tenant).isEmpty())
+                .toList();
     }
 
     /** Another node goes on with all jobs: their series have not ended. */

@@ -33,8 +33,7 @@ final class TenantJobs {
     private Map<String, String> texts = Map.of();
 
     /** The jobs of one text; none if it has an {@code error}. */
-    private record Parsed(
-            String text, List<ScrapeJob> jobs, Arrival memory, String error, long atNanos) {
+    private record Parsed(String text, List<ScrapeJob> jobs, Arrival memory, String error, long atNanos) {
         boolean isDue() {
             return !error.isEmpty() && System.nanoTime() - atNanos > RETRY_NANOS;
         }
@@ -56,12 +55,11 @@ final class TenantJobs {
             return;
         }
         texts = wanted;
-        parsed.forEach(
-                (name, old) -> {
-                    if (!old.text().equals(wanted.get(name)) || old.isDue()) {
-                        parsed.remove(name).memory().close();
-                    }
-                });
+        parsed.forEach((name, old) -> {
+            if (!old.text().equals(wanted.get(name)) || old.isDue()) {
+                parsed.remove(name).memory().close();
+            }
+        });
         wanted.forEach((name, text) -> parsed.computeIfAbsent(name, first -> parse(name, text)));
         Map<String, ScrapeJob> jobs = new TreeMap<>();
         parsed.values().forEach(one -> one.jobs().forEach(job -> jobs.put(job.name(), job)));
@@ -71,13 +69,12 @@ final class TenantJobs {
                 pools.remove(name).stop(isHandedOver);
             }
         }
-        jobs.forEach(
-                (name, job) -> {
-                    if (!job.equals(followed.put(name, job))) {
-                        pools.computeIfAbsent(name, first -> new ScrapePool(tenant, job, shared))
-                                .follow(job);
-                    }
-                });
+        jobs.forEach((name, job) -> {
+            if (!job.equals(followed.put(name, job))) {
+                pools.computeIfAbsent(name, first -> new ScrapePool(tenant, job, shared))
+                        .follow(job);
+            }
+        });
     }
 
     private Parsed parse(String name, String text) {
@@ -85,10 +82,9 @@ final class TenantJobs {
         try {
             memory.take((long) TEXT_EXPANSION * text.length());
             JsonNode tree = ScrapeJob.tree(text.getBytes(StandardCharsets.UTF_8));
-            List<ScrapeJob> jobs =
-                    name.equals(ScrapeNotes.FILE)
-                            ? PrometheusConfig.read(tree, memory::take).jobs()
-                            : List.of(ScrapeJob.read(name, tree, memory::take));
+            List<ScrapeJob> jobs = name.equals(ScrapeNotes.FILE)
+                    ? PrometheusConfig.read(tree, memory::take).jobs()
+                    : List.of(ScrapeJob.read(name, tree, memory::take));
             for (ScrapeJob job : jobs) {
                 if (!Scrapes.mayNameSecretFiles(tenant, job)) {
                     throw QueryException.badData(Scrapes.NO_FILES);
@@ -118,15 +114,12 @@ final class TenantJobs {
     List<ScrapePool.Status> status() {
         List<ScrapePool.Status> all = new ArrayList<>();
         pools.values().forEach(pool -> all.add(pool.status()));
-        parsed.forEach(
-                (name, one) -> {
-                    if (!one.error().isEmpty()) {
-                        List<String> errors = List.of(one.error());
-                        all.add(
-                                new ScrapePool.Status(
-                                        shown(name), List.of(), List.of(), 0, errors));
-                    }
-                });
+        parsed.forEach((name, one) -> {
+            if (!one.error().isEmpty()) {
+                List<String> errors = List.of(one.error());
+                all.add(new ScrapePool.Status(shown(name), List.of(), List.of(), 0, errors));
+            }
+        });
         return all;
     }
 }

@@ -27,12 +27,11 @@ public final class Arrival implements AutoCloseable {
      */
     public synchronized void take(long more) {
         if (bytes + more > pool.limit()) {
-            throw new WireException(
-                    "the samples take more than "
-                            + pool.limit()
-                            + " bytes of the memory for series"
-                            + " while they are read: send fewer at a time, or raise memory.parts,"
-                            + " memory.tenants or the heap");
+            throw new WireException("the samples take more than "
+                    + pool.limit()
+                    + " bytes of the memory for series"
+                    + " while they are read: send fewer at a time, or raise memory.parts,"
+                    + " memory.tenants or the heap");
         }
         if (isClosed || !pool.tryAcquire(more)) {
             onShortage.run();

@@ -13,8 +13,7 @@ final class Bits {
     /** The bytes behind the end that a read may touch. */
     static final int SLACK = 8;
 
-    private static final VarHandle WORD =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** The widest number that fits a word wherever its first bit lies in a byte. */
     private static final int WIDTH_MAX = 56;

@@ -48,8 +48,7 @@ final class BlockMerge {
         }
 
         boolean covers(long day) {
-            return fromMillis <= day * BlockName.DAY_MILLIS
-                    && toMillis >= (day + 1) * BlockName.DAY_MILLIS - 1;
+            return fromMillis <= day * BlockName.DAY_MILLIS && toMillis >= (day + 1) * BlockName.DAY_MILLIS - 1;
         }
     }
 
@@ -90,7 +89,9 @@ final class BlockMerge {
     }
 
     private List<SampleBlock> sources(Resolution resolution) {
-        return sources.stream().filter(one -> one.name().resolution() == resolution).toList();
+        return sources.stream()
+                .filter(one -> one.name().resolution() == resolution)
+                .toList();
     }
 
     private void add(int id, Downsampling.Kind kind, BlockWriter writer) throws IOException {
@@ -139,8 +140,7 @@ final class BlockMerge {
             RollupInterval hour = RollupInterval.at(minutes, from, Resolution.HOUR.millis());
             boolean isPooled = false;
             while (from < hour.to()) {
-                RollupInterval minute =
-                        RollupInterval.at(minutes, from, Resolution.MINUTE.millis());
+                RollupInterval minute = RollupInterval.at(minutes, from, Resolution.MINUTE.millis());
                 isPooled |= minute.isPooled();
                 from = minute.to();
             }

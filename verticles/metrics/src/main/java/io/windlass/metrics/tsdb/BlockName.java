@@ -26,8 +26,7 @@ record BlockName(long day, long first, long last, Resolution resolution) {
     static final Comparator<BlockName> ORDER =
             Comparator.comparingLong(BlockName::day).thenComparingLong(BlockName::first);
 
-    private static final Pattern FORM =
-            Pattern.compile("(\\d{1,9})-(\\d{1,18})-(\\d{1,18})\\.(.+)");
+    private static final Pattern FORM = Pattern.compile("(\\d{1,9})-(\\d{1,18})-(\\d{1,18})\\.(.+)");
 
     static long dayOf(long millis) {
         return Math.floorDiv(millis, DAY_MILLIS);
@@ -40,13 +39,11 @@ record BlockName(long day, long first, long last, Resolution resolution) {
             return Optional.empty();
         }
         return Resolution.of(name.group(4))
-                .map(
-                        resolution ->
-                                new BlockName(
-                                        Long.parseLong(name.group(1)),
-                                        Long.parseLong(name.group(2)),
-                                        Long.parseLong(name.group(3)),
-                                        resolution));
+                .map(resolution -> new BlockName(
+                        Long.parseLong(name.group(1)),
+                        Long.parseLong(name.group(2)),
+                        Long.parseLong(name.group(3)),
+                        resolution));
     }
 
     /** Whether {@code other} supersedes this block. */

@@ -114,8 +114,7 @@ final class BlockWriter implements Closeable {
     void finish() throws IOException {
         endRegion();
         int start = Math.toIntExact(length());
-        ByteBuffer entries =
-                ByteBuffer.allocate(series * ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer entries = ByteBuffer.allocate(series * ENTRY_BYTES).order(ByteOrder.LITTLE_ENDIAN);
         for (int i = 0; i < 2 * series; i++) {
             entries.putInt(directory[i]);
         }

@@ -83,7 +83,9 @@ final class Blocks {
 
     /** Counts the files that were set aside, which an operator may have deleted. */
     void countSetAside() throws IOException {
-        filesSetAside = files().stream().filter(file -> file.toString().endsWith(DAMAGED)).count();
+        filesSetAside = files().stream()
+                .filter(file -> file.toString().endsWith(DAMAGED))
+                .count();
     }
 
     /** The number of damaged blocks: those set aside, and those that are still read in part. */
@@ -113,7 +115,8 @@ final class Blocks {
 
     /** Whether a block of a day has the samples of that seal, or of a later one. */
     boolean hasSeal(long day, long seal) {
-        return all.stream().anyMatch(one -> one.name().day() == day && one.name().last() >= seal);
+        return all.stream()
+                .anyMatch(one -> one.name().day() == day && one.name().last() >= seal);
     }
 
     /** The highest series id in any block. */

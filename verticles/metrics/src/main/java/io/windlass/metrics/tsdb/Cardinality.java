@@ -65,19 +65,17 @@ public final class Cardinality {
 
     /** The refusal of one more series, which names the metrics that have most of them. */
     public String refusal() {
-        String worst =
-                metrics(WORST).stream()
-                        .map(metric -> metric.name() + " (" + metric.count() + ")")
-                        .collect(Collectors.joining(", "));
-        String limit =
-                active < seriesMax
-                        ? " and "
-                                + ended
-                                + " that have ended; labels may take "
-                                + SampleRoom.LABELS_PERCENT
-                                + "% of their part, and "
-                                + memory.shortage()
-                        : ", as many as metrics.series allows";
+        String worst = metrics(WORST).stream()
+                .map(metric -> metric.name() + " (" + metric.count() + ")")
+                .collect(Collectors.joining(", "));
+        String limit = active < seriesMax
+                ? " and "
+                        + ended
+                        + " that have ended; labels may take "
+                        + SampleRoom.LABELS_PERCENT
+                        + "% of their part, and "
+                        + memory.shortage()
+                : ", as many as metrics.series allows";
         return "there are "
                 + active
                 + " series"

@@ -101,8 +101,7 @@ final class Chunk {
     }
 
     /** Appends the samples of a chunk that lie in a time range. */
-    static void readWithin(
-            byte[] bytes, Head head, long fromMillis, long toMillis, SampleList into) {
+    static void readWithin(byte[] bytes, Head head, long fromMillis, long toMillis, SampleList into) {
         if (!head.touches(fromMillis, toMillis)) {
             return;
         }

@@ -37,28 +37,15 @@ final class Compactor {
      */
     void maintain(Retention retention, long nowMillis, boolean hasDiskRoom) throws IOException {
         long today = BlockName.dayOf(nowMillis);
-        Map<Long, List<SampleBlock>> days =
-                blocks.all().stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        block -> block.name().day(),
-                                        TreeMap::new,
-                                        Collectors.toList()));
+        Map<Long, List<SampleBlock>> days = blocks.all().stream()
+                .collect(Collectors.groupingBy(block -> block.name().day(), TreeMap::new, Collectors.toList()));
         Attempts attempts = new Attempts();
-        days.forEach(
-                (day, all) ->
-                        attempts.attempt(
-                                () ->
-                                        maintain(
-                                                all,
-                                                retention.after(today - day),
-                                                today - day,
-                                                hasDiskRoom)));
+        days.forEach((day, all) ->
+                attempts.attempt(() -> maintain(all, retention.after(today - day), today - day, hasDiskRoom)));
         attempts.finish();
     }
 
-    private void maintain(
-            List<SampleBlock> day, Optional<Resolution> wanted, long age, boolean hasDiskRoom)
+    private void maintain(List<SampleBlock> day, Optional<Resolution> wanted, long age, boolean hasDiskRoom)
             throws IOException {
         if (wanted.isEmpty()) {
             blocks.replace(day, List.of());
@@ -101,14 +88,12 @@ final class Compactor {
         long last = 0;
         for (SampleBlock block : day) {
             BlockName name = block.name();
-            resolution =
-                    name.resolution().compareTo(resolution) > 0 ? name.resolution() : resolution;
+            resolution = name.resolution().compareTo(resolution) > 0 ? name.resolution() : resolution;
             first = Math.min(first, name.first());
             last = Math.max(last, name.last());
         }
         BlockName name = new BlockName(day.get(0).name().day(), first, last, resolution);
-        Optional<SampleBlock> joined =
-                new BlockMerge(blocks, day, name, Erasure.NONE).write(kinds.get());
+        Optional<SampleBlock> joined = new BlockMerge(blocks, day, name, Erasure.NONE).write(kinds.get());
         blocks.replace(day, joined.stream().toList());
     }
 
@@ -122,8 +107,8 @@ final class Compactor {
             if (block.name().touches(erasure.fromMillis(), erasure.toMillis())
                     && touched.intersects(erasure.series())) {
                 BlockMerge rest = new BlockMerge(blocks, List.of(block), block.name(), erasure);
-                attempts.attempt(
-                        () -> blocks.replace(List.of(block), rest.write(known).stream().toList()));
+                attempts.attempt(() -> blocks.replace(
+                        List.of(block), rest.write(known).stream().toList()));
             }
         }
         attempts.finish();

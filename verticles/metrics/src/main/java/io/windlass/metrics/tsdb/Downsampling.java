@@ -55,9 +55,7 @@ final class Downsampling {
         OTHER;
 
         static Kind of(Labels labels) {
-            return HistogramParts.isCount(labels)
-                    ? COUNT
-                    : HistogramParts.isPart(labels) ? PART : OTHER;
+            return HistogramParts.isCount(labels) ? COUNT : HistogramParts.isPart(labels) ? PART : OTHER;
         }
     }
 
@@ -87,8 +85,7 @@ final class Downsampling {
             RollupInterval interval = RollupInterval.at(all, from, millis);
             long end = RollupInterval.start(all.time(from), millis) + millis;
             RollupInterval known = RollupInterval.before(done, next, end);
-            if ((known.size() == interval.size() && known.count() == interval.count())
-                    || isWhole(interval)) {
+            if ((known.size() == interval.size() && known.count() == interval.count()) || isWhole(interval)) {
                 interval.copyTo(thin);
             } else {
                 select(interval, kind);
@@ -114,9 +111,7 @@ final class Downsampling {
         keepSteps(all, i -> !isPooled && isGap(all, i), Integer.MAX_VALUE);
         keepSteps(all, i -> all.isStale(i) || isNotFinite(samples, i), Integer.MAX_VALUE);
         if (kind != Kind.OTHER) {
-            all.indexes()
-                    .filter(i -> resetSeconds.get(second(samples.time(i))))
-                    .forEach(i -> kept.set(i - all.from()));
+            all.indexes().filter(i -> resetSeconds.get(second(samples.time(i)))).forEach(i -> kept.set(i - all.from()));
             return;
         }
         double range = keepPeak(all, 1, isPooled) + keepPeak(all, -1, isPooled);
@@ -128,10 +123,7 @@ final class Downsampling {
             keepSteps(all, i -> samples.value(i) < samples.value(i - 1), most);
         }
         if (!isPooled && hiddenAll(all, i -> isWithin(all, i, range / 4))) {
-            keepSteps(
-                    all,
-                    i -> Math.abs(samples.value(i) - samples.value(i - 1)) > range / 2,
-                    JUMPS_MAX);
+            keepSteps(all, i -> Math.abs(samples.value(i) - samples.value(i - 1)) > range / 2, JUMPS_MAX);
         }
     }
 

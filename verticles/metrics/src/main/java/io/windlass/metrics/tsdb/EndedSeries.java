@@ -80,10 +80,7 @@ final class EndedSeries {
         }
         System.arraycopy(entries, at, entries, at + WIDTH, length - at);
         entries[at] = (long) key.hashCode() << Integer.SIZE | ended.id();
-        entries[at + 1] =
-                ended.place() << PLACE_SHIFT
-                        | (long) ended.hour() << KIND_BITS
-                        | KINDS.indexOf(ended.kind());
+        entries[at + 1] = ended.place() << PLACE_SHIFT | (long) ended.hour() << KIND_BITS | KINDS.indexOf(ended.kind());
         entries[at + 2] = 0;
         for (int i = 0; i < labels.size(); i++) {
             entries[at + 2] |= signature(labels.name(i), labels.value(i));
@@ -107,8 +104,7 @@ final class EndedSeries {
 
     private static Ended entry(long[] entries, int at) {
         Downsampling.Kind kind = KINDS.get((int) entries[at + 1] & ((1 << KIND_BITS) - 1));
-        return new Ended(
-                (int) entries[at], entries[at + 1] >>> PLACE_SHIFT, hour(entries, at), kind);
+        return new Ended((int) entries[at], entries[at + 1] >>> PLACE_SHIFT, hour(entries, at), kind);
     }
 
     /** Removes the entry of {@code key}, if {@code file} confirms one of those with its hash. */
@@ -144,9 +140,7 @@ final class EndedSeries {
         int from = hourOf(fromMillis);
         for (int bucket = size == 0 ? BUCKETS : 0; bucket < BUCKETS; bucket++) {
             long[] entries = buckets[bucket];
-            for (int at = lengths[bucket] - WIDTH;
-                    at >= 0 && hour(entries, at) >= from;
-                    at -= WIDTH) {
+            for (int at = lengths[bucket] - WIDTH; at >= 0 && hour(entries, at) >= from; at -= WIDTH) {
                 if ((entries[at + 2] & mask) == wanted) {
                     reader.accept(entry(entries, at));
                 }

@@ -77,15 +77,14 @@ final class HistogramParts {
         }
         Map<Labels, List<Series>> groups = new LinkedHashMap<>();
         for (Series series : all) {
-            groups.computeIfAbsent(whole(series.labels()), first -> new ArrayList<>()).add(series);
+            groups.computeIfAbsent(whole(series.labels()), first -> new ArrayList<>())
+                    .add(series);
         }
         List<Series> joined = new ArrayList<>();
-        groups.forEach(
-                (labels, parts) -> {
-                    boolean isWhole = parts.size() == 1 && !isPart(parts.get(0).labels());
-                    joined.add(
-                            isWhole ? parts.get(0) : new HistogramParts.Group(parts).join(labels));
-                });
+        groups.forEach((labels, parts) -> {
+            boolean isWhole = parts.size() == 1 && !isPart(parts.get(0).labels());
+            joined.add(isWhole ? parts.get(0) : new HistogramParts.Group(parts).join(labels));
+        });
         joined.removeIf(series -> series.size() == 0);
         return joined;
     }
@@ -128,9 +127,7 @@ final class HistogramParts {
                     counts = series;
                 } else if (name.matches("[pnb]-?\\d{1,9}")) {
                     TreeMap<Integer, Part> side =
-                            name.charAt(0) == 'p'
-                                    ? positive
-                                    : name.charAt(0) == 'n' ? negative : bounds;
+                            name.charAt(0) == 'p' ? positive : name.charAt(0) == 'n' ? negative : bounds;
                     side.put(Integer.valueOf(name.substring(1)), new Part(series));
                 } else {
                     named.put(name, new Part(series));
@@ -158,8 +155,7 @@ final class HistogramParts {
                 }
             }
             double[] all = Arrays.copyOf(values, size);
-            Series joined =
-                    new Series(labels, Arrays.copyOf(times, size), all).with(all, histograms);
+            Series joined = new Series(labels, Arrays.copyOf(times, size), all).with(all, histograms);
             return counts.totals().map(own -> joined.with(totals(joined, own))).orElse(joined);
         }
 
@@ -174,7 +170,8 @@ final class HistogramParts {
                     at++;
                 }
                 boolean isHistogram = joined.histogram(i).isPresent();
-                boolean isLinked = isHistogram && i > 0 && joined.histogram(i - 1).isPresent();
+                boolean isLinked =
+                        isHistogram && i > 0 && joined.histogram(i - 1).isPresent();
                 all[i] = isHistogram ? own.counts()[at] : 1;
                 sums[i] = joined.value(i);
                 links[i] = isLinked ? own.links()[at] : Totals.Link.NONE;

@@ -101,8 +101,7 @@ final class HistogramWire {
     /** Reads a histogram and adds it to the current series of {@code batch}. */
     static void read(WireReader in, SampleBatch batch) {
         if (in.remaining() > BYTES_MAX) {
-            throw new WireException(
-                    "a native histogram has more than " + BYTES_MAX + " bytes: use fewer buckets");
+            throw new WireException("a native histogram has more than " + BYTES_MAX + " bytes: use fewer buckets");
         }
         long bytes = (long) EXPANSION * in.remaining();
         batch.arrival().take(bytes);
@@ -121,11 +120,9 @@ final class HistogramWire {
         }
         boolean isKnown = wire.schema >= SCHEMA_MIN && wire.schema <= SCHEMA_MAX;
         if (!isKnown && wire.schema != Histogram.Shape.CUSTOM) {
-            throw new WireException(
-                    "a native histogram has the schema " + wire.schema + ", which is unknown");
+            throw new WireException("a native histogram has the schema " + wire.schema + ", which is unknown");
         }
-        Histogram.Shape shape =
-                new Histogram.Shape((int) wire.schema, wire.threshold, List.copyOf(wire.bounds));
+        Histogram.Shape shape = new Histogram.Shape((int) wire.schema, wire.threshold, List.copyOf(wire.bounds));
         batch.add(
                 wire.time,
                 new Histogram(

@@ -19,12 +19,10 @@ final class NewestSamples {
     NewestSamples(List<SampleBlock> blocks) {
         this.blocks = blocks;
         for (SampleBlock block : blocks) {
-            char next = (char) Math.max(1, Math.min(Character.MAX_VALUE, block.name().day() + 1));
-            block.series(
-                    id ->
-                            days.computeIfAbsent(id >>> PAGE_BITS, page -> new char[PAGE_MASK + 1])[
-                                            id & PAGE_MASK] =
-                                    next);
+            char next = (char)
+                    Math.max(1, Math.min(Character.MAX_VALUE, block.name().day() + 1));
+            block.series(id ->
+                    days.computeIfAbsent(id >>> PAGE_BITS, page -> new char[PAGE_MASK + 1])[id & PAGE_MASK] = next);
         }
     }
 
@@ -42,13 +40,9 @@ final class NewestSamples {
         boolean isActive = false;
         SampleList samples = new SampleList(0);
         int first = endOfDay(id) < fromMillis ? -1 : blocks.size() - 1;
-        for (int i = first;
-                i >= 0 && blocks.get(i).name().touches(fromMillis, Long.MAX_VALUE);
-                i--) {
+        for (int i = first; i >= 0 && blocks.get(i).name().touches(fromMillis, Long.MAX_VALUE); i--) {
             ChunkCursor chunks = blocks.get(i).chunks(id);
-            for (;
-                    chunks.read(Math.max(fromMillis, newest), Long.MAX_VALUE, samples);
-                    samples.clear()) {
+            for (; chunks.read(Math.max(fromMillis, newest), Long.MAX_VALUE, samples); samples.clear()) {
                 if (samples.size() > 0) {
                     newest = samples.time(samples.size() - 1);
                     isActive = !Series.isStale(samples.value(samples.size() - 1));

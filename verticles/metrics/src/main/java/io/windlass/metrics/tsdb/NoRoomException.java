@@ -16,8 +16,7 @@ public final class NoRoomException extends RuntimeException {
     }
 
     static NoRoomException memory(String shortage) {
-        return new NoRoomException(
-                "too many samples arrive at once: send them again; " + shortage, false);
+        return new NoRoomException("too many samples arrive at once: send them again; " + shortage, false);
     }
 
     /** Whether the disk lacks room, and not the memory. */

@@ -37,11 +37,7 @@ final class PageMerge {
             byte[] key = page.raw(page.u32());
             SampleList theirs = new SampleList(0);
             new ChunkCursor(ByteBuffer.wrap(page.raw(page.u32())))
-                    .readAll(
-                            Long.MIN_VALUE,
-                            Long.MAX_VALUE,
-                            new SampleBudget(Long.MAX_VALUE),
-                            theirs);
+                    .readAll(Long.MIN_VALUE, Long.MAX_VALUE, new SampleBudget(Long.MAX_VALUE), theirs);
             merge(
                     new SeriesKey(key, 0, key.length).labels(),
                     theirs,
@@ -69,8 +65,7 @@ final class PageMerge {
             if (sent.hasHidden() || (isRollup && own.size() == 0 && Downsampling.isWhole(sent))) {
                 both.clear();
                 RollupMerge.join(own, sent, both);
-                if (own.size() == 0
-                        || new RollupInterval(both, 0, both.size()).count() > own.count()) {
+                if (own.size() == 0 || new RollupInterval(both, 0, both.size()).count() > own.count()) {
                     sent.copyTo(rollups.computeIfAbsent(labels, first -> new SampleList(0)));
                 }
                 continue;

@@ -37,17 +37,12 @@ final class PageWriter {
     }
 
     /** Writes the page at {@code start}; {@code changed} is its day, or empty if none is left. */
-    StorePage write(StorePage.Cursor start, Optional<Long> changed, RetentionFile retention)
-            throws IOException {
+    StorePage write(StorePage.Cursor start, Optional<Long> changed, RetentionFile retention) throws IOException {
         long day = changed.orElse(0L);
         cursor = day == start.day() ? start : new StorePage.Cursor(day, 0, 0);
         if (changed.isPresent()) {
-            try (SelectedSeries selected =
-                    catalog.select(
-                            List.of(),
-                            day * BlockName.DAY_MILLIS,
-                            cursor.series(),
-                            new SampleBudget(Long.MAX_VALUE))) {
+            try (SelectedSeries selected = catalog.select(
+                    List.of(), day * BlockName.DAY_MILLIS, cursor.series(), new SampleBudget(Long.MAX_VALUE))) {
                 if (selected.forEachWhile(this::add)) {
                     cursor = new StorePage.Cursor(day - 1, 0, 0);
                 }
@@ -75,23 +70,16 @@ final class PageWriter {
             end = (offset + end) / 2;
         }
         boolean isWhole = end == BlockName.DAY_MILLIS;
-        cursor =
-                isWhole
-                        ? new StorePage.Cursor(cursor.day(), series.id, 0)
-                        : new StorePage.Cursor(cursor.day(), series.id - 1, (int) end);
+        cursor = isWhole
+                ? new StorePage.Cursor(cursor.day(), series.id, 0)
+                : new StorePage.Cursor(cursor.day(), series.id - 1, (int) end);
         return isWhole;
     }
 
     private boolean tryAdd(StoredSeries series, long fromMillis, long toMillis) {
         SampleList found;
         try {
-            found =
-                    reader.stored(
-                            series,
-                            fromMillis,
-                            toMillis,
-                            sinceMillis,
-                            new SampleBudget(samplesMax));
+            found = reader.stored(series, fromMillis, toMillis, sinceMillis, new SampleBudget(samplesMax));
         } catch (QueryException tooMany) {
             return false;
         }

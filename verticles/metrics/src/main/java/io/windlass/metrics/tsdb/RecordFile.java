@@ -61,11 +61,7 @@ final class RecordFile implements Closeable {
     /** Opens or creates a file, passes its records to {@code reader}, and cuts off a torn tail. */
     static RecordFile open(Path file, Reader reader) throws IOException {
         FileChannel channel =
-                FileChannel.open(
-                        file,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE);
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         RecordFile records = new RecordFile(channel);
         try {
             records.end = read(file, reader);
@@ -110,8 +106,7 @@ final class RecordFile implements Closeable {
             return Optional.empty();
         }
         byte[] record = in.readNBytes(length);
-        boolean isWhole =
-                record.length == length && Hashes.crc32c(record, 0, length) == head.getInt();
+        boolean isWhole = record.length == length && Hashes.crc32c(record, 0, length) == head.getInt();
         return isWhole ? Optional.of(record) : Optional.empty();
     }
 
@@ -122,8 +117,7 @@ final class RecordFile implements Closeable {
 
     /** The record at the offset {@code place} of a file; empty if it is damaged. */
     static Optional<ByteBuffer> readAt(FileChannel file, long place) throws IOException {
-        return next(new BufferedInputStream(
-                        Channels.newInputStream(file.position(place)), SHORT_BYTES))
+        return next(new BufferedInputStream(Channels.newInputStream(file.position(place)), SHORT_BYTES))
                 .map(record -> ByteBuffer.wrap(record).order(LITTLE_ENDIAN));
     }
 

@@ -20,7 +20,9 @@ enum Resolution {
     }
 
     static Optional<Resolution> of(String ending) {
-        return Arrays.stream(values()).filter(one -> one.ending().equals(ending)).findFirst();
+        return Arrays.stream(values())
+                .filter(one -> one.ending().equals(ending))
+                .findFirst();
     }
 
     /** The rollup interval; 0 for raw samples. */

@@ -64,9 +64,7 @@ final class RetentionFile {
         }
         AtomicReference<Retention> read = new AtomicReference<>(Retention.USUAL);
         RecordFile.read(
-                file,
-                (record, place) ->
-                        read.set(new Retention(record.getInt(), record.getInt(), record.getInt())));
+                file, (record, place) -> read.set(new Retention(record.getInt(), record.getInt(), record.getInt())));
         return Optional.of(read.get());
     }
 

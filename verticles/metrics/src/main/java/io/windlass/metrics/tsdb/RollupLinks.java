@@ -34,7 +34,8 @@ final class RollupLinks {
             RollupInterval interval = at(from);
             double count = interval.count();
             if (days.resolutionMillis(samples.time(from)) > 0) {
-                double after = interval.to() < samples.size() ? at(interval.to()).count() : 0;
+                double after =
+                        interval.to() < samples.size() ? at(interval.to()).count() : 0;
                 boolean isLastDay = after > 0 && !isSameResolution(from, interval.to());
                 boolean isFirstDay = from > 0 && !isSameResolution(from, from - 1);
                 link(interval, Math.max(isFirstDay ? 0 : before, isLastDay ? 0 : after));
@@ -52,8 +53,7 @@ final class RollupLinks {
     }
 
     private boolean isSameResolution(int one, int other) {
-        return days.resolutionMillis(samples.time(one))
-                == days.resolutionMillis(samples.time(other));
+        return days.resolutionMillis(samples.time(one)) == days.resolutionMillis(samples.time(other));
     }
 
     private boolean isLinked(int index) {
@@ -86,9 +86,7 @@ final class RollupLinks {
     }
 
     private boolean isMonotonic(RollupInterval all, int sign) {
-        return all.indexes()
-                .filter(i -> samples.count(i) > 1)
-                .allMatch(i -> Downsampling.isMonotonic(all, i, sign));
+        return all.indexes().filter(i -> samples.count(i) > 1).allMatch(i -> Downsampling.isMonotonic(all, i, sign));
     }
 
     /**
@@ -141,9 +139,7 @@ final class RollupLinks {
                 double change = samples.value(i) - samples.value(i - 1);
                 rise += Math.max(0, change);
                 fall += Math.max(0, -change);
-                error +=
-                        (samples.count(i) - 1)
-                                * (samples.value(i) - change / 2 - all.hiddenMean(i));
+                error += (samples.count(i) - 1) * (samples.value(i) - change / 2 - all.hiddenMean(i));
             }
         }
         return Math.min(rise, fall) == 0 && Math.abs(error) / all.count() <= (rise + fall) / 4;
@@ -162,24 +158,21 @@ final class RollupLinks {
             return Optional.empty();
         }
         RollupInterval all = new RollupInterval(samples, from, to);
-        Series series =
-                new Series(
-                        labels,
-                        all.indexes().mapToLong(samples::time).toArray(),
-                        all.indexes().mapToDouble(samples::value).toArray());
-        long resolution =
-                all.indexes()
-                        .mapToLong(i -> days.resolutionMillis(samples.time(i)))
-                        .max()
-                        .orElse(0);
+        Series series = new Series(
+                labels,
+                all.indexes().mapToLong(samples::time).toArray(),
+                all.indexes().mapToDouble(samples::value).toArray());
+        long resolution = all.indexes()
+                .mapToLong(i -> days.resolutionMillis(samples.time(i)))
+                .max()
+                .orElse(0);
         Link[] own = Arrays.copyOfRange(links, from, to);
         own[0] = Link.NONE;
-        Totals totals =
-                new Totals(
-                        all.indexes().mapToDouble(samples::count).toArray(),
-                        all.indexes().mapToDouble(samples::sum).toArray(),
-                        own,
-                        resolution);
+        Totals totals = new Totals(
+                all.indexes().mapToDouble(samples::count).toArray(),
+                all.indexes().mapToDouble(samples::sum).toArray(),
+                own,
+                resolution);
         return Optional.of(resolution == 0 ? series : series.with(totals));
     }
 }

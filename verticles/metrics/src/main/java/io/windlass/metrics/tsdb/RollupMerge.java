@@ -56,7 +56,8 @@ final class RollupMerge {
             block.chunks(series).readAll(fromMillis, toMillis, budget, isRaw ? raw : next);
             next.order();
             if (rollups.size() == 0
-                    || BlockName.dayOf(rollups.time(rollups.size() - 1)) < block.name().day()) {
+                    || BlockName.dayOf(rollups.time(rollups.size() - 1))
+                            < block.name().day()) {
                 new RollupInterval(next, 0, next.size()).copyTo(rollups);
             } else if (next.size() > 0) {
                 rollups = of(rollups, next);
@@ -74,10 +75,9 @@ final class RollupMerge {
         }
         SampleList all = new SampleList(earlier.size() + later.size());
         for (int i = 0, j = 0; i < earlier.size() || j < later.size(); ) {
-            long time =
-                    Math.min(
-                            i < earlier.size() ? earlier.time(i) : Long.MAX_VALUE,
-                            j < later.size() ? later.time(j) : Long.MAX_VALUE);
+            long time = Math.min(
+                    i < earlier.size() ? earlier.time(i) : Long.MAX_VALUE,
+                    j < later.size() ? later.time(j) : Long.MAX_VALUE);
             long end = RollupInterval.start(time, intervalMillis(time)) + intervalMillis(time);
             RollupInterval one = RollupInterval.before(earlier, i, end);
             RollupInterval other = RollupInterval.before(later, j, end);

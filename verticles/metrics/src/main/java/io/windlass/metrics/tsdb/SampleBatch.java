@@ -49,10 +49,7 @@ public final class SampleBatch {
 
         Outcome plus(Outcome other) {
             return new Outcome(
-                    stored + other.stored,
-                    repeated + other.repeated,
-                    outside + other.outside,
-                    refused + other.refused);
+                    stored + other.stored, repeated + other.repeated, outside + other.outside, refused + other.refused);
         }
     }
 
@@ -118,8 +115,7 @@ public final class SampleBatch {
             return;
         }
         if (size == SAMPLES_MAX) {
-            throw new WireException(
-                    "a request may have " + SAMPLES_MAX + " samples: send fewer at a time");
+            throw new WireException("a request may have " + SAMPLES_MAX + " samples: send fewer at a time");
         }
         if (size == times.length) {
             arrival.take((long) SAMPLE_BYTES * size);

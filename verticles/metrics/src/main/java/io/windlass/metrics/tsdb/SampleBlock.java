@@ -48,8 +48,8 @@ final class SampleBlock {
             }
             MappedByteBuffer map = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
             map.order(ByteOrder.LITTLE_ENDIAN);
-            SampleBlock block =
-                    new SampleBlock(name, file, map, Files.getLastModifiedTime(file).toMillis());
+            SampleBlock block = new SampleBlock(
+                    name, file, map, Files.getLastModifiedTime(file).toMillis());
             if (block.hasSoundFrame()) {
                 return Optional.of(block);
             }

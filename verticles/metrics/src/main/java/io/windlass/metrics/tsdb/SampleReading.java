@@ -26,12 +26,7 @@ final class SampleReading {
      * @param budget counts samples before they are loaded
      * @param hasTotals whether rollups come with their totals, or as plain samples
      */
-    SampleReading(
-            List<SampleBlock> all,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            boolean hasTotals) {
+    SampleReading(List<SampleBlock> all, long fromMillis, long toMillis, SampleBudget budget, boolean hasTotals) {
         this.fromMillis = Math.max(fromMillis, Long.MIN_VALUE / 2);
         this.toMillis = Math.min(toMillis, Long.MAX_VALUE / 2);
         this.source = all;
@@ -61,18 +56,10 @@ final class SampleReading {
     /** The samples of a series; empty if it has none. */
     Optional<Series> read(StoredSeries series, List<ChunkCursor> head) {
         if (margin > 0) {
-            SampleList all =
-                    rollups.read(
-                            series.id,
-                            blocks,
-                            head,
-                            fromMillis - margin,
-                            toMillis + margin,
-                            budget);
+            SampleList all = rollups.read(series.id, blocks, head, fromMillis - margin, toMillis + margin, budget);
             // The count of a native histogram decides which samples of the other parts are used.
             long around = series.isPart && !HistogramParts.isCount(series.labels) ? margin : 0;
-            return new RollupLinks(all, rollups)
-                    .within(series.labels, fromMillis - around, toMillis + around);
+            return new RollupLinks(all, rollups).within(series.labels, fromMillis - around, toMillis + around);
         }
         samples.clear();
         for (SampleBlock block : blocks) {
@@ -82,8 +69,6 @@ final class SampleReading {
             chunks.readAll(fromMillis, toMillis, budget, samples);
         }
         samples.order();
-        return samples.size() == 0
-                ? Optional.empty()
-                : Optional.of(samples.toSeries(series.labels));
+        return samples.size() == 0 ? Optional.empty() : Optional.of(samples.toSeries(series.labels));
     }
 }

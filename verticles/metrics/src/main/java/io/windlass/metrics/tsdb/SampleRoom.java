@@ -112,7 +112,8 @@ public final class SampleRoom {
     /** The reason why the disk takes no samples of some tenant; empty if it takes all. */
     public Optional<String> refusal() {
         return diskRefusal()
-                .or(() -> stores.stream().flatMap(head -> head.refusal().stream()).findAny());
+                .or(() ->
+                        stores.stream().flatMap(head -> head.refusal().stream()).findAny());
     }
 
     /** The number of samples whose series was malformed or beyond a limit. */
@@ -128,20 +129,13 @@ public final class SampleRoom {
     }
 
     Optional<String> diskRefusal() {
-        return hasDiskRoom()
-                ? Optional.empty()
-                : Optional.of("the disk has no room for samples" + ADVICE);
+        return hasDiskRoom() ? Optional.empty() : Optional.of("the disk has no room for samples" + ADVICE);
     }
 
     static String refusal(IOException failure) {
         // The message of other failures names a path of the host.
-        String reason =
-                failure instanceof FileSystemException ofFile
-                        ? ofFile.getReason()
-                        : failure.getMessage();
-        return "the disk does not take samples"
-                + (reason == null ? "" : " (" + reason + ")")
-                + ADVICE;
+        String reason = failure instanceof FileSystemException ofFile ? ofFile.getReason() : failure.getMessage();
+        return "the disk does not take samples" + (reason == null ? "" : " (" + reason + ")") + ADVICE;
     }
 
     void opened(StoreHead head) {

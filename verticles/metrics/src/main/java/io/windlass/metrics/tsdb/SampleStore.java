@@ -46,19 +46,12 @@ public final class SampleStore implements SampleSource, Closeable {
     private volatile long backfilledAt;
 
     /** Opens the store of {@code tenant} whole, also beyond its limits, or makes it. */
-    SampleStore(Path directory, int seriesMax, LongSupplier clock, SampleRoom room, int tenant)
-            throws IOException {
+    SampleStore(Path directory, int seriesMax, LongSupplier clock, SampleRoom room, int tenant) throws IOException {
         this(directory, seriesMax, clock, room, tenant, Retention.USUAL);
     }
 
     /** The same, with the default retention that a store gets if it is made. */
-    SampleStore(
-            Path directory,
-            int seriesMax,
-            LongSupplier clock,
-            SampleRoom room,
-            int tenant,
-            Retention usual)
+    SampleStore(Path directory, int seriesMax, LongSupplier clock, SampleRoom room, int tenant, Retention usual)
             throws IOException {
         Files.createDirectories(directory);
         this.clock = clock;
@@ -70,13 +63,11 @@ public final class SampleStore implements SampleSource, Closeable {
         // A full disk fails every attempt to open, and none may leave anything behind.
         Attempts.Work undo = blocks::unmapAll;
         try {
-            SeriesCatalog opened =
-                    new SeriesCatalog(directory, lock, blocks, seriesMax, labels, clock);
-            undo =
-                    () -> {
-                        blocks.unmapAll();
-                        opened.close();
-                    };
+            SeriesCatalog opened = new SeriesCatalog(directory, lock, blocks, seriesMax, labels, clock);
+            undo = () -> {
+                blocks.unmapAll();
+                opened.close();
+            };
             this.catalog = opened;
             this.head = new StoreHead(directory, lock, catalog, blocks, room, samples, clock);
         } catch (IOException | RuntimeException failure) {
@@ -95,8 +86,7 @@ public final class SampleStore implements SampleSource, Closeable {
      * @param seriesMax how many active series it may have
      * @param clock milliseconds since 1970
      */
-    public static SampleStore open(Path directory, int seriesMax, LongSupplier clock)
-            throws IOException {
+    public static SampleStore open(Path directory, int seriesMax, LongSupplier clock) throws IOException {
         return new SampleStore(directory, seriesMax, clock, SampleRoom.unlimited(), 0);
     }
 
@@ -208,9 +198,7 @@ public final class SampleStore implements SampleSource, Closeable {
 
     /** A series that has left memory since it was looked up comes back, if there is room. */
     private Optional<StoredSeries> present(StoredSeries known, boolean isOwn) {
-        return known.isGone
-                ? find(known.key).or(() -> make(known.labels, isOwn))
-                : Optional.of(known);
+        return known.isGone ? find(known.key).or(() -> make(known.labels, isOwn)) : Optional.of(known);
     }
 
     /** Throws a {@link NoRoomException} if samples would be refused, before they are unpacked. */
@@ -238,8 +226,7 @@ public final class SampleStore implements SampleSource, Closeable {
             }
             long firstDay = blocks.firstDay();
             if (isRetentionKnown) {
-                attempts.attempt(
-                        () -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
+                attempts.attempt(() -> keeping.maintain(retention(), clock.getAsLong(), room.hasDiskRoom()));
             }
             attempts.attempt(blocks::countSetAside);
             long today = BlockName.dayOf(clock.getAsLong());
@@ -256,8 +243,7 @@ public final class SampleStore implements SampleSource, Closeable {
     }
 
     private boolean isBackfillDone() {
-        return clock.getAsLong() - backfilledAt >= BACKFILL_PAUSE_MILLIS
-                && head.hasDayBefore(firstRawDay());
+        return clock.getAsLong() - backfilledAt >= BACKFILL_PAUSE_MILLIS && head.hasDayBefore(firstRawDay());
     }
 
     public Retention retention() {
@@ -289,8 +275,7 @@ public final class SampleStore implements SampleSource, Closeable {
      */
     public void delete(List<Matcher> matchers, long fromMillis, long toMillis) throws IOException {
         BitSet series = new BitSet();
-        try (SelectedSeries selected =
-                catalog.select(matchers, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
+        try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
             selected.forEach(one -> series.set(one.id));
         }
         Erasure erasure = new Erasure(series, fromMillis, toMillis);
@@ -309,11 +294,7 @@ public final class SampleStore implements SampleSource, Closeable {
 
     @Override
     public void read(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Series> each) {
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> each) {
         try {
             reader.read(matchers, fromMillis, toMillis, budget, each);
         } catch (IOException failure) {
@@ -326,11 +307,7 @@ public final class SampleStore implements SampleSource, Closeable {
      * on any day of a range of time. Those of a native histogram come once for each of its parts.
      */
     public void labels(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Labels> each)
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Labels> each)
             throws IOException {
         reader.labels(matchers, fromMillis, toMillis, budget, each);
     }
@@ -346,7 +323,10 @@ public final class SampleStore implements SampleSource, Closeable {
      */
     public StoreCopy copy(int after, long fromMillis) throws IOException {
         return reader.copy(
-                after, fromMillis, clock.getAsLong() + FUTURE_MILLIS, room.arriving().limit());
+                after,
+                fromMillis,
+                clock.getAsLong() + FUTURE_MILLIS,
+                room.arriving().limit());
     }
 
     /** The time of the newest sample, or up to a day before it; 0 if there is none. */

@@ -64,10 +64,9 @@ public final class SampleStores implements Closeable {
         SampleStore store = open.get(tenant);
         if (store == null) {
             // The node's own store is as old as the data directory.
-            boolean isHeir =
-                    tenant != 0
-                            && Files.isDirectory(place(0))
-                            && !Files.exists(place(tenant).resolve("series"));
+            boolean isHeir = tenant != 0
+                    && Files.isDirectory(place(0))
+                    && !Files.exists(place(tenant).resolve("series"));
             Retention usual = isHeir ? of(0).usualRetention() : Retention.USUAL;
             store = new SampleStore(place(tenant), seriesMax, clock, room, tenant, usual);
             store.whenAdded(batch -> hearers.forEach(one -> one.added(tenant, batch)));

@@ -67,7 +67,9 @@ final class SelectedSeries implements Closeable {
     /** Completes the selection with the series in memory, sorted by their ids. */
     void add(List<StoredSeries> found) {
         take((long) ENTRY_BYTES * found.size());
-        inMemory = after == 0 ? found : found.stream().filter(series -> series.id > after).toList();
+        inMemory = after == 0
+                ? found
+                : found.stream().filter(series -> series.id > after).toList();
         mayHaveParts |= found.stream().anyMatch(series -> series.isPart);
         Arrays.sort(places, 0, placeCount);
     }
@@ -88,11 +90,10 @@ final class SelectedSeries implements Closeable {
     }
 
     void forEach(Consumer<StoredSeries> reader) throws IOException {
-        forEachWhile(
-                series -> {
-                    reader.accept(series);
-                    return true;
-                });
+        forEachWhile(series -> {
+            reader.accept(series);
+            return true;
+        });
     }
 
     /** Passes series to {@code reader} until it returns false; returns whether it took all. */
@@ -117,10 +118,8 @@ final class SelectedSeries implements Closeable {
 
     private Optional<StoredSeries> read(long place) throws IOException {
         return file.read(snapshot.orElseThrow(), place)
-                .map(
-                        entry ->
-                                new StoredSeries(
-                                        entry.id(), entry.key(), shared(entry.key().labels())))
+                .map(entry -> new StoredSeries(
+                        entry.id(), entry.key(), shared(entry.key().labels())))
                 .filter(series -> matchers.stream().allMatch(one -> one.matches(series.labels)));
     }
 
@@ -132,10 +131,7 @@ final class SelectedSeries implements Closeable {
         String[] pairs = new String[2 * labels.size()];
         for (int i = 0; i < pairs.length; i++) {
             String text = i % 2 == 0 ? labels.name(i / 2) : labels.value(i / 2);
-            pairs[i] =
-                    text.length() > SHARED_CHARS_MAX
-                            ? text
-                            : strings.computeIfAbsent(text, first -> first);
+            pairs[i] = text.length() > SHARED_CHARS_MAX ? text : strings.computeIfAbsent(text, first -> first);
         }
         return Labels.of(pairs);
     }

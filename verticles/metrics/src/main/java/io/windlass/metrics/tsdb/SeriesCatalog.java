@@ -50,13 +50,7 @@ final class SeriesCatalog implements Closeable {
     private long sweptAt;
 
     /** Opens all series, also beyond the limits. Those with samples in the log come into memory. */
-    SeriesCatalog(
-            Path directory,
-            Object lock,
-            Blocks blocks,
-            int seriesMax,
-            Allowance memory,
-            LongSupplier clock)
+    SeriesCatalog(Path directory, Object lock, Blocks blocks, int seriesMax, Allowance memory, LongSupplier clock)
             throws IOException {
         this.lock = lock;
         this.seriesMax = seriesMax;
@@ -71,9 +65,7 @@ final class SeriesCatalog implements Closeable {
         // Samples may outlast the record of their series, and must not become those of another.
         nextId = Math.max(logged.length(), blocks.lastSeries() + 1);
         this.file =
-                SeriesFile.open(
-                        directory.resolve("series"),
-                        entry -> restore(entry, logged.get(entry.id()), newest));
+                SeriesFile.open(directory.resolve("series"), entry -> restore(entry, logged.get(entry.id()), newest));
     }
 
     private void restore(SeriesFile.Entry entry, boolean isLogged, NewestSamples newest) {
@@ -84,15 +76,10 @@ final class SeriesCatalog implements Closeable {
         }
         Labels labels = entry.key().labels();
         Ended ended =
-                new Ended(
-                        id,
-                        entry.place(),
-                        EndedSeries.hourOf(newest.endOfDay(id)),
-                        Downsampling.Kind.of(labels));
-        OptionalLong last =
-                isLogged || !memory.fits(0)
-                        ? OptionalLong.empty()
-                        : newest.activeAt(id, clock.getAsLong() - SILENCE_MILLIS);
+                new Ended(id, entry.place(), EndedSeries.hourOf(newest.endOfDay(id)), Downsampling.Kind.of(labels));
+        OptionalLong last = isLogged || !memory.fits(0)
+                ? OptionalLong.empty()
+                : newest.activeAt(id, clock.getAsLong() - SILENCE_MILLIS);
         if (isLogged || last.isPresent()) {
             activate(entry.key(), labels, ended).last = last.orElse(Long.MIN_VALUE);
         } else {
@@ -118,8 +105,7 @@ final class SeriesCatalog implements Closeable {
 
     Cardinality cardinality() {
         int counted = active.get();
-        return new Cardinality(
-                index, counted, index.size() - counted + retired.size(), seriesMax, memory);
+        return new Cardinality(index, counted, index.size() - counted + retired.size(), seriesMax, memory);
     }
 
     /**
@@ -133,8 +119,7 @@ final class SeriesCatalog implements Closeable {
         key.checkLength();
         synchronized (lock) {
             Optional<StoredSeries> known = index.find(key);
-            if (known.isPresent()
-                    || !(isOwn || (hasPlace() && memory.fits(SeriesIndex.bytesOf(key, labels))))) {
+            if (known.isPresent() || !(isOwn || (hasPlace() && memory.fits(SeriesIndex.bytesOf(key, labels))))) {
                 return known;
             }
             try {
@@ -235,20 +220,15 @@ final class SeriesCatalog implements Closeable {
     void retire() throws IOException {
         synchronized (lock) {
             file.write();
-            List<StoredSeries> gone =
-                    index.unordered().stream()
-                            .filter(series -> series.isEnded && !series.isHeld())
-                            .toList();
+            List<StoredSeries> gone = index.unordered().stream()
+                    .filter(series -> series.isEnded && !series.isHeld())
+                    .toList();
             for (StoredSeries series : gone) {
                 int hour = Math.max(series.hour, EndedSeries.hourOf(series.last));
                 retired.add(
                         series.key,
                         series.labels,
-                        new Ended(
-                                series.id,
-                                series.place,
-                                hour,
-                                Downsampling.Kind.of(series.labels)));
+                        new Ended(series.id, series.place, hour, Downsampling.Kind.of(series.labels)));
             }
             retirements.incrementAndGet();
             remove(gone);
@@ -272,47 +252,38 @@ final class SeriesCatalog implements Closeable {
      */
     void forgetUnused(BitSet used) throws IOException {
         synchronized (lock) {
-            remove(
-                    index.unordered().stream()
-                            .filter(series -> !used.get(series.id) && !series.isHeld())
-                            .toList());
+            remove(index.unordered().stream()
+                    .filter(series -> !used.get(series.id) && !series.isHeld())
+                    .toList());
             retired.retain(used);
             index.unordered().forEach(series -> used.set(series.id));
             if (file.size() > index.size() + retired.size()) {
-                file.retain(
-                        used,
-                        moved -> {
-                            retired.move(moved);
-                            index.unordered()
-                                    .forEach(
-                                            series ->
-                                                    series.place = moved.applyAsLong(series.place));
-                        });
+                file.retain(used, moved -> {
+                    retired.move(moved);
+                    index.unordered().forEach(series -> series.place = moved.applyAsLong(series.place));
+                });
             }
         }
     }
 
     /** The kinds of all series by their ids. */
     IntFunction<Downsampling.Kind> kinds() {
-        Map<Downsampling.Kind, BitSet> ids =
-                Map.of(
-                        Downsampling.Kind.COUNT,
-                        new BitSet(),
-                        Downsampling.Kind.PART,
-                        new BitSet(),
-                        Downsampling.Kind.OTHER,
-                        new BitSet());
+        Map<Downsampling.Kind, BitSet> ids = Map.of(
+                Downsampling.Kind.COUNT,
+                new BitSet(),
+                Downsampling.Kind.PART,
+                new BitSet(),
+                Downsampling.Kind.OTHER,
+                new BitSet());
         synchronized (lock) {
             index.unordered()
-                    .forEach(series -> ids.get(Downsampling.Kind.of(series.labels)).set(series.id));
+                    .forEach(series ->
+                            ids.get(Downsampling.Kind.of(series.labels)).set(series.id));
             retired.forEach(ended -> ids.get(ended.kind()).set(ended.id()));
         }
-        return id ->
-                ids.get(Downsampling.Kind.COUNT).get(id)
-                        ? Downsampling.Kind.COUNT
-                        : ids.get(Downsampling.Kind.PART).get(id)
-                                ? Downsampling.Kind.PART
-                                : Downsampling.Kind.OTHER;
+        return id -> ids.get(Downsampling.Kind.COUNT).get(id)
+                ? Downsampling.Kind.COUNT
+                : ids.get(Downsampling.Kind.PART).get(id) ? Downsampling.Kind.PART : Downsampling.Kind.OTHER;
     }
 
     /**
@@ -320,8 +291,7 @@ final class SeriesCatalog implements Closeable {
      *
      * @param after the id behind which they begin
      */
-    SelectedSeries select(List<Matcher> matchers, long fromMillis, int after, SampleBudget budget)
-            throws IOException {
+    SelectedSeries select(List<Matcher> matchers, long fromMillis, int after, SampleBudget budget) throws IOException {
         while (true) {
             SelectedSeries selected = new SelectedSeries(matchers, after, file, budget);
             boolean isWhole = false;

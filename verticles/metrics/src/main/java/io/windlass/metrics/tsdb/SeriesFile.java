@@ -34,8 +34,7 @@ final class SeriesFile implements Closeable {
     record Entry(int id, SeriesKey key, long place) {
         static Entry of(ByteBuffer record, long place) {
             int id = record.getInt();
-            return new Entry(
-                    id, new SeriesKey(rest(record), 0, record.limit() - Integer.BYTES), place);
+            return new Entry(id, new SeriesKey(rest(record), 0, record.limit() - Integer.BYTES), place);
         }
     }
 
@@ -48,13 +47,10 @@ final class SeriesFile implements Closeable {
     /** Opens the file and passes its series to {@code reader}. */
     static SeriesFile open(Path file, Consumer<Entry> reader) throws IOException {
         SeriesFile series = new SeriesFile(file);
-        series.records =
-                RecordFile.open(
-                        file,
-                        (record, place) -> {
-                            series.size++;
-                            reader.accept(Entry.of(record, place));
-                        });
+        series.records = RecordFile.open(file, (record, place) -> {
+            series.size++;
+            reader.accept(Entry.of(record, place));
+        });
         return series;
     }
 
@@ -65,12 +61,11 @@ final class SeriesFile implements Closeable {
 
     /** Buffers a series, and returns its offset. */
     long add(int id, SeriesKey key) {
-        byte[] record =
-                ByteBuffer.allocate(Integer.BYTES + key.length())
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .putInt(id)
-                        .put(key.toBytes())
-                        .array();
+        byte[] record = ByteBuffer.allocate(Integer.BYTES + key.length())
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(id)
+                .put(key.toBytes())
+                .array();
         size++;
         return records.add(record, record.length);
     }
@@ -120,12 +115,8 @@ final class SeriesFile implements Closeable {
         records.write();
         Copy copy = new Copy(ids);
         RecordFile old = records;
-        records =
-                RecordFile.replace(
-                        file,
-                        next ->
-                                RecordFile.read(
-                                        file, (record, place) -> copy.add(record, place, next)));
+        records = RecordFile.replace(
+                file, next -> RecordFile.read(file, (record, place) -> copy.add(record, place, next)));
         size = copy.count;
         onMoved.accept(copy::moved);
         old.close();

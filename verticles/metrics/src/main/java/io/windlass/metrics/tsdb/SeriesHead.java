@@ -72,10 +72,7 @@ final class SeriesHead {
 
     /** Its memory. */
     long bytes() {
-        return OBJECT_BYTES
-                + chunks.length
-                + (long) Long.BYTES * tail.length
-                + (late == null ? 0 : late.bytes());
+        return OBJECT_BYTES + chunks.length + (long) Long.BYTES * tail.length + (late == null ? 0 : late.bytes());
     }
 
     /** The time of its newest sample. */

@@ -33,8 +33,7 @@ final class SeriesIndex {
     /** The memory of a distinct label value beside its text: strings, a map entry and a list. */
     private static final int VALUE_BYTES = 192;
 
-    private static final Comparator<StoredSeries> BY_ID =
-            Comparator.comparingInt(series -> series.id);
+    private static final Comparator<StoredSeries> BY_ID = Comparator.comparingInt(series -> series.id);
 
     private final Map<SeriesKey, StoredSeries> byKey = new ConcurrentHashMap<>();
 
@@ -71,8 +70,7 @@ final class SeriesIndex {
                 Map<String, List<StoredSeries>> values =
                         byLabel.computeIfAbsent(shared.name(i), name -> new HashMap<>());
                 bytes += values.isEmpty() ? MAP_BYTES : 0;
-                List<StoredSeries> postings =
-                        values.computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
+                List<StoredSeries> postings = values.computeIfAbsent(shared.value(i), value -> new ArrayList<>(1));
                 bytes += postings.isEmpty() ? bytesOf(shared.name(i), shared.value(i)) : 0;
                 postings.add(series);
             }
@@ -141,14 +139,13 @@ final class SeriesIndex {
     }
 
     private void removeGone(String name, Map<String, List<StoredSeries>> values) {
-        values.replaceAll(
-                (value, postings) -> {
-                    if (!postings.removeIf(series -> series.isGone)) {
-                        return postings;
-                    }
-                    memory.add(postings.isEmpty() ? -bytesOf(name, value) : 0);
-                    return new ArrayList<>(postings);
-                });
+        values.replaceAll((value, postings) -> {
+            if (!postings.removeIf(series -> series.isGone)) {
+                return postings;
+            }
+            memory.add(postings.isEmpty() ? -bytesOf(name, value) : 0);
+            return new ArrayList<>(postings);
+        });
         values.values().removeIf(List::isEmpty);
     }
 
@@ -170,12 +167,8 @@ final class SeriesIndex {
      * @param onValue runs before a matcher other than {@code =} tries a value
      */
     List<StoredSeries> select(List<Matcher> matchers, Runnable onValue) {
-        Optional<Matcher> narrowest =
-                reading(
-                        () ->
-                                matchers.stream()
-                                        .filter(matcher -> !matcher.matches(""))
-                                        .min(Comparator.comparingInt(this::guess)));
+        Optional<Matcher> narrowest = reading(() ->
+                matchers.stream().filter(matcher -> !matcher.matches("")).min(Comparator.comparingInt(this::guess)));
         List<Predicate<Labels>> rest = new ArrayList<>();
         matchers.stream()
                 .filter(matcher -> !narrowest.equals(Optional.of(matcher)))
@@ -216,7 +209,10 @@ final class SeriesIndex {
         List<String> values =
                 reading(() -> List.copyOf(byLabel.getOrDefault(name, Map.of()).keySet()));
         return with(
-                name, values.stream().filter(value -> matches(matcher, value, onValue)).toList());
+                name,
+                values.stream()
+                        .filter(value -> matches(matcher, value, onValue))
+                        .toList());
     }
 
     private static boolean matches(Matcher matcher, String value, Runnable onValue) {
@@ -225,13 +221,12 @@ final class SeriesIndex {
     }
 
     private List<StoredSeries> with(String name, List<String> values) {
-        return reading(
-                () -> {
-                    List<StoredSeries> found = new ArrayList<>();
-                    Map<String, List<StoredSeries>> known = byLabel.getOrDefault(name, Map.of());
-                    values.forEach(value -> found.addAll(known.getOrDefault(value, List.of())));
-                    return found;
-                });
+        return reading(() -> {
+            List<StoredSeries> found = new ArrayList<>();
+            Map<String, List<StoredSeries>> known = byLabel.getOrDefault(name, Map.of());
+            values.forEach(value -> found.addAll(known.getOrDefault(value, List.of())));
+            return found;
+        });
     }
 
     /** Looks at each value once: a regular expression takes longer than a look-up. */
@@ -240,9 +235,7 @@ final class SeriesIndex {
             return matcher::matches;
         }
         Map<String, Boolean> known = new HashMap<>();
-        return labels ->
-                known.computeIfAbsent(
-                        labels.get(matcher.name()), value -> matches(matcher, value, onValue));
+        return labels -> known.computeIfAbsent(labels.get(matcher.name()), value -> matches(matcher, value, onValue));
     }
 
     /** The names of all labels, in order. */
@@ -258,12 +251,10 @@ final class SeriesIndex {
     /** The values of a label, those of most series first. */
     List<Count> values(String name) {
         List<Count> counts = new ArrayList<>();
-        reading(
-                () -> {
-                    byLabel.getOrDefault(name, Map.of())
-                            .forEach((value, all) -> counts.add(new Count(value, all.size())));
-                    return counts;
-                });
+        reading(() -> {
+            byLabel.getOrDefault(name, Map.of()).forEach((value, all) -> counts.add(new Count(value, all.size())));
+            return counts;
+        });
         counts.sort(Comparator.comparingInt(Count::series).reversed().thenComparing(Count::value));
         return counts;
     }

@@ -100,13 +100,7 @@ final class SeriesKey {
     public boolean equals(Object other) {
         return other instanceof SeriesKey key
                 && hash == key.hash
-                && Arrays.equals(
-                        bytes,
-                        offset,
-                        offset + length,
-                        key.bytes,
-                        key.offset,
-                        key.offset + key.length);
+                && Arrays.equals(bytes, offset, offset + length, key.bytes, key.offset, key.offset + key.length);
     }
 
     @Override

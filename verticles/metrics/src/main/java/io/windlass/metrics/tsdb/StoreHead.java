@@ -72,17 +72,13 @@ final class StoreHead implements Closeable {
         this.sealedAt = clock.getAsLong();
         Map<Integer, StoredSeries> byId = new HashMap<>();
         catalog.index().unordered().forEach(series -> byId.put(series.id, series));
-        this.log =
-                WriteAheadLog.open(
-                        directory,
-                        blocks.lastSeal(),
-                        (id, time, value) -> {
-                            StoredSeries series = byId.get(id);
-                            if (series != null) {
-                                catalog.admit(series, time, value, sealedAt, true);
-                                keep(series, time, value);
-                            }
-                        });
+        this.log = WriteAheadLog.open(directory, blocks.lastSeal(), (id, time, value) -> {
+            StoredSeries series = byId.get(id);
+            if (series != null) {
+                catalog.admit(series, time, value, sealedAt, true);
+                keep(series, time, value);
+            }
+        });
     }
 
     /**
@@ -96,14 +92,14 @@ final class StoreHead implements Closeable {
         if (isOwn && memory.fits(-room.ownBytes())) {
             return;
         }
-        Optional<String> refusal =
-                isOwn ? Optional.empty() : room.diskRefusal().or(() -> logFailure);
+        Optional<String> refusal = isOwn ? Optional.empty() : room.diskRefusal().or(() -> logFailure);
         for (int i = 0; refusal.isEmpty() && isFull(); i++) {
             if (i == SEALS_MAX) {
                 throw NoRoomException.memory(memory.shortage());
             }
-            StoreHead largest =
-                    memory.fits(0) || !memory.fitsTenant(0) ? this : room.largest().orElse(this);
+            StoreHead largest = memory.fits(0) || !memory.fitsTenant(0)
+                    ? this
+                    : room.largest().orElse(this);
             refusal = largest.relieve(this::isFull);
         }
         if (refusal.isPresent()) {
@@ -245,7 +241,9 @@ final class StoreHead implements Closeable {
             }
             catalog.file().write();
             seal = log.rotate() - 1;
-            sealed = catalog.index().all().stream().filter(series -> series.head != null).toList();
+            sealed = catalog.index().all().stream()
+                    .filter(series -> series.head != null)
+                    .toList();
             for (StoredSeries series : sealed) {
                 series.sealed = series.head;
                 series.head = null;
@@ -275,8 +273,7 @@ final class StoreHead implements Closeable {
     }
 
     /** Writes rollups as a block, which takes its place among the others by a seal of its own. */
-    void adopt(long day, Resolution resolution, Map<Labels, SampleList> rollups)
-            throws IOException {
+    void adopt(long day, Resolution resolution, Map<Labels, SampleList> rollups) throws IOException {
         synchronized (sealing) {
             for (int i = 0; i == 0 || blocks.hasSeal(day, seal); i++) {
                 if (i == SEALS_MAX) {

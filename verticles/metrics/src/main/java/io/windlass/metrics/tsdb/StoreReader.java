@@ -48,18 +48,14 @@ final class StoreReader {
         }
 
         Optional<Series> read(StoredSeries series) {
-            return blocks.reading(
-                    () -> {
-                        List<ChunkCursor> head;
-                        synchronized (lock) {
-                            reading =
-                                    reading.isOf(blocks.all())
-                                            ? reading
-                                            : readings.apply(blocks.all());
-                            head = reading.view(series);
-                        }
-                        return reading.read(series, head);
-                    });
+            return blocks.reading(() -> {
+                List<ChunkCursor> head;
+                synchronized (lock) {
+                    reading = reading.isOf(blocks.all()) ? reading : readings.apply(blocks.all());
+                    head = reading.view(series);
+                }
+                return reading.read(series, head);
+            });
         }
 
         /** Reads the parts of a native histogram as one series. */
@@ -69,68 +65,48 @@ final class StoreReader {
         }
     }
 
-    void read(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Series> reader)
+    void read(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader)
             throws IOException {
         Scan scan = new Scan(fromMillis, toMillis, budget, true);
         try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, budget)) {
             Map<Labels, List<StoredSeries>> histograms = histograms(selected);
-            selected.forEach(
-                    series -> {
-                        List<StoredSeries> parts = histograms.get(series.labels);
-                        if (parts != null) {
-                            parts.add(series);
-                        } else if (!series.isPart) {
-                            scan.read(series).ifPresent(reader);
-                        }
-                    });
+            selected.forEach(series -> {
+                List<StoredSeries> parts = histograms.get(series.labels);
+                if (parts != null) {
+                    parts.add(series);
+                } else if (!series.isPart) {
+                    scan.read(series).ifPresent(reader);
+                }
+            });
             histograms.values().forEach(parts -> scan.join(parts).forEach(reader));
         }
     }
 
     /** The parts of native histograms by the labels of their wholes. */
-    private static Map<Labels, List<StoredSeries>> histograms(SelectedSeries selected)
-            throws IOException {
+    private static Map<Labels, List<StoredSeries>> histograms(SelectedSeries selected) throws IOException {
         Map<Labels, List<StoredSeries>> histograms = new LinkedHashMap<>();
         if (selected.mayHaveParts()) {
-            selected.forEach(
-                    series -> {
-                        if (series.isPart) {
-                            selected.take(PART_BYTES + series.key.length());
-                            histograms
-                                    .computeIfAbsent(
-                                            HistogramParts.whole(series.labels),
-                                            whole -> new ArrayList<>())
-                                    .add(series);
-                        }
-                    });
+            selected.forEach(series -> {
+                if (series.isPart) {
+                    selected.take(PART_BYTES + series.key.length());
+                    histograms
+                            .computeIfAbsent(HistogramParts.whole(series.labels), whole -> new ArrayList<>())
+                            .add(series);
+                }
+            });
         }
         return histograms;
     }
 
-    void labels(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Labels> reader)
+    void labels(List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Labels> reader)
             throws IOException {
         try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, budget)) {
-            BitSet present =
-                    blocks.reading(() -> present(selected.inMemory(), fromMillis, toMillis));
-            selected.forEach(
-                    series -> {
-                        if (present.get(series.id)) {
-                            reader.accept(
-                                    series.isPart
-                                            ? HistogramParts.whole(series.labels)
-                                            : series.labels);
-                        }
-                    });
+            BitSet present = blocks.reading(() -> present(selected.inMemory(), fromMillis, toMillis));
+            selected.forEach(series -> {
+                if (present.get(series.id)) {
+                    reader.accept(series.isPart ? HistogramParts.whole(series.labels) : series.labels);
+                }
+            });
         }
     }
 
@@ -161,39 +137,31 @@ final class StoreReader {
      * @param newestMillis a time that no sample exceeds
      * @param bytesMax the memory for the samples of one series
      */
-    StoreCopy copy(int after, long fromMillis, long newestMillis, long bytesMax)
-            throws IOException {
+    StoreCopy copy(int after, long fromMillis, long newestMillis, long bytesMax) throws IOException {
         WriteRequestBuilder writer = new WriteRequestBuilder();
         long samplesMax = Math.min(COPIED_MAX, bytesMax / COPIED_BYTES);
         int[] last = {after};
-        try (SelectedSeries selected =
-                catalog.select(List.of(), fromMillis, after, new SampleBudget(Long.MAX_VALUE))) {
-            boolean isLast =
-                    selected.forEachWhile(
-                            series -> {
-                                if (writer.length() > WriteRequest.MESSAGE_BYTES) {
-                                    return false;
-                                }
-                                newest(series, fromMillis, newestMillis, samplesMax)
-                                        .ifPresent(samples -> copy(series, samples, writer));
-                                last[0] = series.id;
-                                return true;
-                            });
+        try (SelectedSeries selected = catalog.select(List.of(), fromMillis, after, new SampleBudget(Long.MAX_VALUE))) {
+            boolean isLast = selected.forEachWhile(series -> {
+                if (writer.length() > WriteRequest.MESSAGE_BYTES) {
+                    return false;
+                }
+                newest(series, fromMillis, newestMillis, samplesMax)
+                        .ifPresent(samples -> copy(series, samples, writer));
+                last[0] = series.id;
+                return true;
+            });
             return new StoreCopy(writer.finish(), last[0], isLast);
         }
     }
 
     /** The samples from a time on; halves the range of time until they fit. */
-    private Optional<Series> newest(
-            StoredSeries series, long fromMillis, long newestMillis, long samplesMax) {
+    private Optional<Series> newest(StoredSeries series, long fromMillis, long newestMillis, long samplesMax) {
         try {
-            return new Scan(fromMillis, Long.MAX_VALUE, new SampleBudget(samplesMax), false)
-                    .read(series);
+            return new Scan(fromMillis, Long.MAX_VALUE, new SampleBudget(samplesMax), false).read(series);
         } catch (QueryException tooMany) {
             long later = fromMillis / 2 + newestMillis / 2;
-            return later > fromMillis
-                    ? newest(series, later, newestMillis, samplesMax)
-                    : Optional.empty();
+            return later > fromMillis ? newest(series, later, newestMillis, samplesMax) : Optional.empty();
         }
     }
 
@@ -209,31 +177,22 @@ final class StoreReader {
      *
      * @param sinceMillis leaves out the blocks that were written before it
      */
-    SampleList stored(
-            StoredSeries series,
-            long fromMillis,
-            long toMillis,
-            long sinceMillis,
-            SampleBudget budget) {
-        return blocks.reading(
-                () -> {
-                    List<SampleBlock> files;
-                    List<ChunkCursor> head;
-                    synchronized (lock) {
-                        files = blocks.all();
-                        head = series.view(fromMillis, toMillis);
-                    }
-                    List<SampleBlock> touched =
-                            files.stream()
-                                    .filter(block -> block.name().touches(fromMillis, toMillis))
-                                    .toList();
-                    List<SampleBlock> fresh =
-                            touched.stream()
-                                    .filter(block -> block.writtenMillis() >= sinceMillis)
-                                    .toList();
-                    return new RollupMerge(touched)
-                            .read(series.id, fresh, head, fromMillis, toMillis, budget);
-                });
+    SampleList stored(StoredSeries series, long fromMillis, long toMillis, long sinceMillis, SampleBudget budget) {
+        return blocks.reading(() -> {
+            List<SampleBlock> files;
+            List<ChunkCursor> head;
+            synchronized (lock) {
+                files = blocks.all();
+                head = series.view(fromMillis, toMillis);
+            }
+            List<SampleBlock> touched = files.stream()
+                    .filter(block -> block.name().touches(fromMillis, toMillis))
+                    .toList();
+            List<SampleBlock> fresh = touched.stream()
+                    .filter(block -> block.writtenMillis() >= sinceMillis)
+                    .toList();
+            return new RollupMerge(touched).read(series.id, fresh, head, fromMillis, toMillis, budget);
+        });
     }
 
     /** The coarsest resolution among the blocks of a day. */

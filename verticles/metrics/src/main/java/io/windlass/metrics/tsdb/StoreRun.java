@@ -43,45 +43,39 @@ public final class StoreRun {
         this.vertx = vertx;
         this.stores = stores;
         this.writer = vertx.createSharedWorkerExecutor("samples-log", 1);
-        this.keeper =
-                vertx.createSharedWorkerExecutor(
-                        "samples-files", 1, KEEP_HOURS_MAX, TimeUnit.HOURS);
+        this.keeper = vertx.createSharedWorkerExecutor("samples-files", 1, KEEP_HOURS_MAX, TimeUnit.HOURS);
     }
 
     public void start() {
         // The retention may have changed, and days have aged, while the node was away.
         keep();
-        timers =
-                List.of(
-                        vertx.setPeriodic(WRITE_MILLIS, timer -> write()),
-                        vertx.setPeriodic(KEEP_MILLIS, timer -> keep()));
+        timers = List.of(
+                vertx.setPeriodic(WRITE_MILLIS, timer -> write()), vertx.setPeriodic(KEEP_MILLIS, timer -> keep()));
     }
 
     private void write() {
-        writer.executeBlocking(
-                        () -> {
-                            stores.write();
-                            // Opens the node's own store, so that a failure is logged.
-                            stores.of(OWN_TENANT);
-                            hasFailed = false;
-                            return null;
-                        })
+        writer.executeBlocking(() -> {
+                    stores.write();
+                    // Opens the node's own store, so that a failure is logged.
+                    stores.of(OWN_TENANT);
+                    hasFailed = false;
+                    return null;
+                })
                 .onFailure(this::failed);
     }
 
     private void keep() {
         if (isKeeping.compareAndSet(false, true)) {
-            keeper.executeBlocking(
-                            () -> {
-                                boolean isKnown = false;
-                                try {
-                                    isKnown = retention.call();
-                                } catch (IOException full) {
-                                    failed(full);
-                                }
-                                stores.maintain(isKnown);
-                                return null;
-                            })
+            keeper.executeBlocking(() -> {
+                        boolean isKnown = false;
+                        try {
+                            isKnown = retention.call();
+                        } catch (IOException full) {
+                            failed(full);
+                        }
+                        stores.maintain(isKnown);
+                        return null;
+                    })
                     .onFailure(this::failed)
                     .onComplete(done -> isKeeping.set(false));
         }
@@ -97,11 +91,10 @@ public final class StoreRun {
     /** Flushes and closes the files. */
     public Future<Void> stop() {
         timers.forEach(vertx::cancelTimer);
-        return writer.<Void>executeBlocking(
-                        () -> {
-                            stores.close();
-                            return null;
-                        })
+        return writer.<Void>executeBlocking(() -> {
+                    stores.close();
+                    return null;
+                })
                 .transform(done -> writer.close())
                 .transform(done -> keeper.close());
     }

@@ -12,8 +12,7 @@ import java.nio.charset.StandardCharsets;
  * they end in a value or a {@link WireException}.
  */
 public final class WireReader {
-    private static final VarHandle WORD =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     private static final int VARINT = 0;
     private static final int FIXED_64 = 1;

@@ -29,8 +29,7 @@ final class WriteAheadLog implements Closeable {
     private static final int SAMPLE_BYTES = 16;
 
     private final Path directory;
-    private final ByteBuffer record =
-            ByteBuffer.allocate(RECORD_MAX).order(ByteOrder.LITTLE_ENDIAN);
+    private final ByteBuffer record = ByteBuffer.allocate(RECORD_MAX).order(ByteOrder.LITTLE_ENDIAN);
     private volatile RecordFile records;
     private long number;
     private long base;
@@ -65,9 +64,7 @@ final class WriteAheadLog implements Closeable {
         BitSet ids = new BitSet();
         WriteAheadLog log = new WriteAheadLog(directory);
         for (long old : log.numbers()) {
-            RecordFile.read(
-                    log.file(old),
-                    (record, place) -> read(record, (id, time, value) -> ids.set(id)));
+            RecordFile.read(log.file(old), (record, place) -> read(record, (id, time, value) -> ids.set(id)));
         }
         return ids;
     }

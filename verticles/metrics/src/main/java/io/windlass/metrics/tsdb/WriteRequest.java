@@ -48,14 +48,9 @@ public final class WriteRequest {
      * @throws WireException if the message is malformed
      */
     public static void read(byte[] message, SampleBatch batch, Consumer<WireReader> metadata) {
-        read(
-                message,
-                batch,
-                metadata,
-                () -> {},
-                fault -> {
-                    throw fault;
-                });
+        read(message, batch, metadata, () -> {}, fault -> {
+            throw fault;
+        });
     }
 
     /**
@@ -66,10 +61,7 @@ public final class WriteRequest {
      * @throws WireException also for a malformed series, after all others are stored
      */
     public static Outcome store(
-            byte[] message,
-            SampleBatch batch,
-            Consumer<WireReader> metadata,
-            Function<SampleBatch, Outcome> store) {
+            byte[] message, SampleBatch batch, Consumer<WireReader> metadata, Function<SampleBatch, Outcome> store) {
         Outcome[] all = {Outcome.NONE};
         List<WireException> first = new ArrayList<>();
         read(
@@ -121,8 +113,7 @@ public final class WriteRequest {
         }
     }
 
-    private static void series(
-            byte[] message, WireReader in, SampleBatch batch, Runnable onSample) {
+    private static void series(byte[] message, WireReader in, SampleBatch batch, Runnable onSample) {
         int labels = in.position();
         int end = labels;
         int tag = 0;
@@ -183,8 +174,7 @@ public final class WriteRequest {
      * The same for the samples at some indexes, without native histograms, whose parts only a
      * Windlass can put together.
      */
-    public static void writeNumbers(
-            SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
+    public static void writeNumbers(SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {
         write(batch, index -> !batch.series(index).isPart && isTaken.test(index), messages);
     }
 
@@ -209,9 +199,7 @@ public final class WriteRequest {
         int last = ends.size() / 2 - 1;
         return List.of(
                 new Part(Arrays.copyOf(message, ends.get(last)), counts.get(last)),
-                new Part(
-                        Arrays.copyOfRange(message, ends.get(last), message.length),
-                        samples - counts.get(last)));
+                new Part(Arrays.copyOfRange(message, ends.get(last), message.length), samples - counts.get(last)));
     }
 
     private static void write(SampleBatch batch, IntPredicate isTaken, Consumer<Part> messages) {

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class AlertingTest {
 
-    private static final String DISK =
-            """
+    private static final String DISK = """
             name: disk
             interval: 10s
             rules:
@@ -47,10 +46,7 @@ class AlertingTest {
     void setUp() {
         watched.rules(DISK);
         watched.put(Kind.RECEIVER, "oncall", "{\"email\":{\"to\":[\"ops@example.org\"]}}");
-        watched.put(
-                Kind.ROUTE,
-                "pages",
-                "{\"receiver\":\"oncall\",\"group_by\":[\"host\"],\"repeat_hours\":0.5}");
+        watched.put(Kind.ROUTE, "pages", "{\"receiver\":\"oncall\",\"group_by\":[\"host\"],\"repeat_hours\":0.5}");
     }
 
     private void disk(String host, double used) {
@@ -111,9 +107,7 @@ class AlertingTest {
         disk("a", 0.95);
         disk("b", 0.99);
         watched.pass(1_500);
-        assertEquals(
-                List.of("ops@example.org: [FIRING:1] a", "ops@example.org: [FIRING:1] b"),
-                watched.told());
+        assertEquals(List.of("ops@example.org: [FIRING:1] a", "ops@example.org: [FIRING:1] b"), watched.told());
         assertTrue(watched.messages.get(0).body().contains("summary: a is 95% full"));
 
         watched.pass(1_000);
@@ -126,8 +120,7 @@ class AlertingTest {
 
     @Test
     void aSilenceKeepsAnAlertQuiet() {
-        String wish =
-                """
+        String wish = """
                 {"matchers":[{"name":"host","value":"a|c","isRegex":true}],
                  "endsAt":"2100-01-01T00:00:00Z","createdBy":"ann","comment":"new disk"}
                 """;
@@ -145,10 +138,8 @@ class AlertingTest {
         watched.put(
                 Kind.INHIBITION,
                 "power",
-                "{\"source\":{\"alertname\":\"DiskFull\"},\"target\":{\"kind\":\"slow\"},"
-                        + "\"equal\":[\"host\"]}");
-        watched.rules(
-                """
+                "{\"source\":{\"alertname\":\"DiskFull\"},\"target\":{\"kind\":\"slow\"}," + "\"equal\":[\"host\"]}");
+        watched.rules("""
                 groups:
                   - name: slow
                     interval: 5s
@@ -169,7 +160,8 @@ class AlertingTest {
         List<SentAlert> all = SentAlert.all(watched.board(), "");
         return all.stream()
                 .filter(new Muting(watched.board(), all, watched.now())::isMuted)
-                .map(alert -> alert.labels().get("alertname") + " " + alert.labels().get("host"))
+                .map(alert ->
+                        alert.labels().get("alertname") + " " + alert.labels().get("host"))
                 .toList();
     }
 
@@ -197,7 +189,9 @@ class AlertingTest {
         assertEquals("firing", body.path("status").asText());
         assertEquals("a", body.path("alerts").get(0).path("labels").path("host").asText());
         assertEquals("Alert. a is 95% full.", watched.messages.get(1).body());
-        assertEquals(120_000, watched.messages.get(2).nextAt() - watched.messages.get(1).nextAt());
+        assertEquals(
+                120_000,
+                watched.messages.get(2).nextAt() - watched.messages.get(1).nextAt());
     }
 
     @Test
@@ -217,28 +211,23 @@ class AlertingTest {
 
     @Test
     void rulesThatCouldNotWorkAreRefusedWithTheirPlace() {
-        assertRefused(
-                "{name: x, rules: [{alert: A, expr: 'sum('}]}", "group \"x\", rule 1: could not");
+        assertRefused("{name: x, rules: [{alert: A, expr: 'sum('}]}", "group \"x\", rule 1: could not");
         assertRefused("{name: x, rules: [{expr: up}]}", "one of 'record' or 'alert' must be set");
         assertRefused("{name: x, rules: [{alert: A, expr: up, fro: 5m}]}", "field fro not found");
         assertRefused("{name: x, rules: []}", "has no rules");
-        assertRefused(
-                "{name: x, interval: soon, rules: [{alert: A, expr: up}]}", "group \"x\": not");
+        assertRefused("{name: x, interval: soon, rules: [{alert: A, expr: up}]}", "group \"x\": not");
         assertRefused("[", "line 1, column 2");
-        assertRefused(
-                "{name: x, rules: [{alert: A, expr: up, labels: {a: '{{ if }}'}}]}", "rule 1");
+        assertRefused("{name: x, rules: [{alert: A, expr: up, labels: {a: '{{ if }}'}}]}", "rule 1");
     }
 
     private static void assertRefused(String yaml, String words) {
-        AlertingException refusal =
-                assertThrows(AlertingException.class, () -> RuleFile.parse("f", yaml));
+        AlertingException refusal = assertThrows(AlertingException.class, () -> RuleFile.parse("f", yaml));
         assertTrue(refusal.getMessage().contains(words), refusal.getMessage());
     }
 
     @Test
     void rulesOfTheSameNameKeepTheirOwnAlerts() {
-        watched.rules(
-                """
+        watched.rules("""
                 name: disk
                 rules:
                   - {alert: Full, expr: disk_used > 0.8, for: 1m, labels: {severity: warning}}
@@ -251,8 +240,7 @@ class AlertingTest {
 
     @Test
     void ruleFilesAreReadAsPeopleSaveThem() {
-        String yaml =
-                """
+        String yaml = """
                 name: x
                 query_offset: 1m
                 rules:
@@ -264,24 +252,26 @@ class AlertingTest {
                   - <<: *base
                     alert: C
                 """;
-        RuleGroup group = RuleFile.parse("f", "\uFEFF" + yaml.replace("\n", "\r\n")).get(0);
+        RuleGroup group =
+                RuleFile.parse("f", "\uFEFF" + yaml.replace("\n", "\r\n")).get(0);
 
         assertEquals(60_000, group.offsetMillis());
-        assertEquals(List.of("A", "B", "C"), group.rules().stream().map(Rule::alert).toList());
+        assertEquals(
+                List.of("A", "B", "C"), group.rules().stream().map(Rule::alert).toList());
         for (Rule rule : group.rules()) {
             assertEquals("up == 0", rule.expr());
             assertEquals(Map.of("team", "db"), rule.labels());
         }
         assertEquals(
                 1,
-                RuleFile.parse("f", "{\n\t\"rules\": [{\"alert\":\"A\",\"expr\":\"up\"}]}").size());
+                RuleFile.parse("f", "{\n\t\"rules\": [{\"alert\":\"A\",\"expr\":\"up\"}]}")
+                        .size());
     }
 
     @Test
     void anErrorOfSyntaxNamesItsPlaceAndQuotesNoSecret() {
-        String message =
-                assertThrows(AlertingException.class, () -> Yaml.read("a: 1\npassword: \"sesame\n"))
-                        .getMessage();
+        String message = assertThrows(AlertingException.class, () -> Yaml.read("a: 1\npassword: \"sesame\n"))
+                .getMessage();
 
         assertTrue(message.contains("line 2, column 11") && !message.contains("sesame"), message);
     }
@@ -306,8 +296,7 @@ class AlertingTest {
 
     @Test
     void aSeriesThatIsUnfitFailsItsRuleButNotItsNeighbours() {
-        watched.rules(
-                """
+        watched.rules("""
                 name: disk
                 interval: 1s
                 rules:
@@ -336,8 +325,7 @@ class AlertingTest {
 
     @Test
     void aSilenceNeedsAnOwnerAndAReason() {
-        String wish =
-                """
+        String wish = """
                 {"matchers":[{"name":"a","value":"b"}],"endsAt":"2100-01-01T00:00:00Z"}
                 """;
         assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", watched.now()));
@@ -346,11 +334,8 @@ class AlertingTest {
     @Test
     void seriesThatARuleNoLongerWritesAreStale() {
         List<Boolean> stale = new ArrayList<>();
-        StaleMarkers markers =
-                new StaleMarkers(
-                        (time, samples) ->
-                                samples.values()
-                                        .forEach(value -> stale.add(Series.isStale(value))));
+        StaleMarkers markers = new StaleMarkers(
+                (time, samples) -> samples.values().forEach(value -> stale.add(Series.isStale(value))));
         Map<Labels, Double> one = Map.of(Labels.of("host", "a"), 1.0);
 
         markers.sink("rule").add(1, one);
@@ -365,17 +350,17 @@ class AlertingTest {
     void anAlertmanagerGetsChangesAtOnceAndRepeatsEveryMinute() {
         watched.put(Kind.RECEIVER, "oncall", "{\"alertmanager\":{\"url\":\"http://am:9093/\"}}");
         List<Long> validMillis = new ArrayList<>();
-        AlertmanagerClient relay =
-                new AlertmanagerClient(
-                        0,
-                        (call, onResult) -> {
-                            HttpCall post = (HttpCall) call;
-                            assertEquals("http://am:9093/api/v2/alerts", post.url());
-                            String end =
-                                    Json.read(post.body(), JsonNode.class).at("/0/endsAt").asText();
-                            validMillis.add(Silence.millis(end) - watched.now());
-                        },
-                        new NotificationMeters());
+        AlertmanagerClient relay = new AlertmanagerClient(
+                0,
+                (call, onResult) -> {
+                    HttpCall post = (HttpCall) call;
+                    assertEquals("http://am:9093/api/v2/alerts", post.url());
+                    String end = Json.read(post.body(), JsonNode.class)
+                            .at("/0/endsAt")
+                            .asText();
+                    validMillis.add(Silence.millis(end) - watched.now());
+                },
+                new NotificationMeters());
 
         for (int second = 0; second < 180; second++) {
             disk("a", second < 120 ? 0.95 : 0.5);
@@ -389,12 +374,10 @@ class AlertingTest {
     @Test
     void theRegularExpressionsOfASilenceShareOneLimit() {
         String one = "{\"name\":\"a\",\"value\":\"(a{300}){300}\",\"isRegex\":true}";
-        String wish =
-                "{\"matchers\":[%s,%1$s,%1$s],\"endsAt\":\"2100-01-01T00:00:00Z\",".formatted(one)
-                        + "\"createdBy\":\"ann\",\"comment\":\"repair\"}";
+        String wish = "{\"matchers\":[%s,%1$s,%1$s],\"endsAt\":\"2100-01-01T00:00:00Z\",".formatted(one)
+                + "\"createdBy\":\"ann\",\"comment\":\"repair\"}";
 
-        AlertingException refusal =
-                assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", 0));
+        AlertingException refusal = assertThrows(AlertingException.class, () -> Silence.parse(wish, "s1", 0));
         assertTrue(refusal.getMessage().contains("32 MB"), refusal.getMessage());
     }
 }

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AlertmanagerConfigTest {
-    private static final String FILE =
-            """
+    private static final String FILE = """
             global: {resolve_timeout: 1h, slack_api_url: "https://slack.example.org/hush"}
             tracing: {endpoint: "tempo:4317"}
             route:
@@ -70,14 +69,13 @@ class AlertmanagerConfigTest {
 
         config.remove(request(""));
         assertEquals(
-                404, assertThrows(AlertingException.class, () -> config.get(request(""))).status());
+                404,
+                assertThrows(AlertingException.class, () -> config.get(request("")))
+                        .status());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     continue: yes | contineu: yes | route.routes[0].contineu: there is no such
                     receiver: nobody | receiver: who | route.routes[0].receiver:
                     severity = page | severity page | route.routes[0].matchers[0]:
@@ -100,19 +98,14 @@ class AlertmanagerConfigTest {
         String before = config.get(request("")).json();
 
         AlertingException refusal =
-                assertThrows(
-                        AlertingException.class,
-                        () -> config.put(request(FILE.replace(right, wrong))));
+                assertThrows(AlertingException.class, () -> config.put(request(FILE.replace(right, wrong))));
 
         assertTrue(refusal.getMessage().contains(path), refusal.getMessage());
         assertEquals(before, config.get(request("")).json());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     times: [{start_time: 09:00, end_time: 17:00}] | 01-04T09:00 | 01-04T17:00
                     times: [{start_time: 23:00, end_time: 24:00}] | 01-04T23:59 | 01-05T00:00
                     weekdays: ['Monday:friday'] | 01-08T23:59 | 01-09T00:00
@@ -131,16 +124,13 @@ class AlertmanagerConfigTest {
     @Test
     void aBadAlertIsRefusedAndItsNeighboursKeepTheirLinksAndRoutes() {
         config.put(request(FILE));
-        String alerts =
-                """
+        String alerts = """
                 [{"labels":{}}, {"labels":{"a":"%s"}}, {"labels":{"a":"b"},"endsAt":"soon"},
                  {"labels":{"severity":"page","team":"db"},"generatorURL":"http://prom/graph",
                   "annotations":{"half":"\\ud800"}}]
-                """
-                        .formatted("x".repeat(20_000));
+                """.formatted("x".repeat(20_000));
 
-        AlertingException refusal =
-                assertThrows(AlertingException.class, () -> api.post(request(alerts)));
+        AlertingException refusal = assertThrows(AlertingException.class, () -> api.post(request(alerts)));
 
         assertTrue(refusal.getMessage().startsWith("3 of 4 alerts"), refusal.getMessage());
         assertEquals(3, rounds.meters().refusedAlerts.sum());

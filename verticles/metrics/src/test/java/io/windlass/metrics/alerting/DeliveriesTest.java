@@ -48,18 +48,13 @@ class DeliveriesTest {
     }
 
     private Deliveries leader() {
-        NotifierSettings ways =
-                new NotifierSettings(
-                        Optional.empty(),
-                        "",
-                        new NotifierSettings.Phone(URL, "", Secret.of("token"), "+1000"),
-                        "");
+        NotifierSettings ways = new NotifierSettings(
+                Optional.empty(), "", new NotifierSettings.Phone(URL, "", Secret.of("token"), "+1000"), "");
         return new Deliveries(vertx, entries, new NotificationSender(node, ways));
     }
 
     private void log(String id, Way way, String to, String secret) {
-        Notification message =
-                new Notification(id, way, "", "ops", to, secret, "", "Full", 0, START, START);
+        Notification message = new Notification(id, way, "", "ops", to, secret, "", "Full", 0, START, START);
         entries.change(0, new Change(Kind.MESSAGE, id, Json.write(message)));
     }
 
@@ -89,11 +84,10 @@ class DeliveriesTest {
 
     @Test
     void anEntryThatNoRowCanHoldIsRefusedBeforeItReachesTheLog() {
-        for (Change change :
-                List.of(
-                        new Change(Kind.ROUTE, "n".repeat(201), "{}"),
-                        new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
-                        new Change(Kind.ROUTE, "\ud800", "{}"))) {
+        for (Change change : List.of(
+                new Change(Kind.ROUTE, "n".repeat(201), "{}"),
+                new Change(Kind.ROUTE, "n", "x".repeat(Entry.TEXT_CHARS_MAX + 1)),
+                new Change(Kind.ROUTE, "\ud800", "{}"))) {
             assertEquals(
                     400,
                     assertThrows(AlertingException.class, () -> entries.change(0, change))
@@ -121,9 +115,7 @@ class DeliveriesTest {
         HttpCall again = node.requests.get(1).call();
         assertEquals("m1", again.headers().get("Idempotency-Key"));
         assertEquals("Bearer token", again.headers().get("Authorization"));
-        assertEquals(
-                Map.of("to", "+1555", "from", "+1000", "text", "Full"),
-                Json.texts(Json.tree(again.body())));
+        assertEquals(Map.of("to", "+1555", "from", "+1000", "text", "Full"), Json.texts(Json.tree(again.body())));
     }
 
     @Test
@@ -180,16 +172,11 @@ class DeliveriesTest {
     private void tell(String definition, int hosts, boolean isFiring, int seconds) {
         entries.change(0, new Change(Kind.RECEIVER, "ops", definition));
         long now = START + seconds * 1_000L;
-        List<GroupedAlert> alerts =
-                IntStream.range(0, hosts)
-                        .mapToObj(i -> Map.of("alertname", "Down", "instance", "h" + i))
-                        .map(
-                                labels ->
-                                        new GroupedAlert(
-                                                labels, Map.of(), isFiring, START, now, "", ""))
-                        .toList();
-        AlertGroup group =
-                new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now, true);
+        List<GroupedAlert> alerts = IntStream.range(0, hosts)
+                .mapToObj(i -> Map.of("alertname", "Down", "instance", "h" + i))
+                .map(labels -> new GroupedAlert(labels, Map.of(), isFiring, START, now, "", ""))
+                .toList();
+        AlertGroup group = new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now, true);
         for (Notification one :
                 board().receivers.get("ops").integrations().get(0).notifications(group)) {
             entries.change(0, new Change(Kind.MESSAGE, one.id(), Json.write(one)));
@@ -197,8 +184,7 @@ class DeliveriesTest {
     }
 
     private static String pager(String key) {
-        return "{\"pagerduty_configs\":[{\"url\":\"%s\",\"routing_key\":\"%s\"}]}"
-                .formatted(URL, key);
+        return "{\"pagerduty_configs\":[{\"url\":\"%s\",\"routing_key\":\"%s\"}]}".formatted(URL, key);
     }
 
     private List<String> posted(String member) {
@@ -232,7 +218,9 @@ class DeliveriesTest {
         round(second, 11);
 
         assertEquals(2, node.requests.size());
-        assertEquals(2_000, Json.tree(node.requests.get(1).call().body()).path("alerts").size());
+        assertEquals(
+                2_000,
+                Json.tree(node.requests.get(1).call().body()).path("alerts").size());
         assertEquals(Set.of(), board().messages.keySet());
     }
 
@@ -249,24 +237,13 @@ class DeliveriesTest {
         node.requests.get(1).answer(200);
 
         Map<String, List<Integer>> counts =
-                Map.of(
-                        "pagerduty",
-                        List.of(2, 2, 1),
-                        "phone",
-                        List.of(1, 0, 0),
-                        "slack",
-                        List.of(0, 0, 0));
-        counts.forEach(
-                (integration, expected) ->
-                        assertEquals(
-                                expected,
-                                Stream.of("", ".failed", ".dropped")
-                                        .map(
-                                                end ->
-                                                        registry.get("windlass.notifications" + end)
-                                                                .tag("integration", integration))
-                                        .map(meter -> (int) meter.functionCounter().count())
-                                        .toList()));
+                Map.of("pagerduty", List.of(2, 2, 1), "phone", List.of(1, 0, 0), "slack", List.of(0, 0, 0));
+        counts.forEach((integration, expected) -> assertEquals(
+                expected,
+                Stream.of("", ".failed", ".dropped")
+                        .map(end -> registry.get("windlass.notifications" + end).tag("integration", integration))
+                        .map(meter -> (int) meter.functionCounter().count())
+                        .toList()));
     }
 
     @Test

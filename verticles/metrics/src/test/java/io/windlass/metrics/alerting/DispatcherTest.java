@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 class DispatcherTest {
     private static final String RULE = "{interval: 1s, rules: [{alert: Down, expr: up == 0%s}]}";
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             route: {receiver: ops, group_wait: 5s, group_interval: 20s, repeat_interval: 50s%s}
             receivers:
               - name: ops
@@ -42,19 +41,14 @@ class DispatcherTest {
     /** The webhooks so far: the second, then the firing (+) and resolved (-) hosts. */
     private List<String> heard() {
         List<String> heard = new ArrayList<>();
-        watched.webhooks()
-                .forEach(
-                        post -> {
-                            StringBuilder line = new StringBuilder().append(post.second());
-                            for (JsonNode alert : post.body().path("alerts")) {
-                                line.append(
-                                        alert.path("status").asText().equals("firing")
-                                                ? " +"
-                                                : " -");
-                                line.append(alert.at("/labels/instance").asText());
-                            }
-                            heard.add(line.toString());
-                        });
+        watched.webhooks().forEach(post -> {
+            StringBuilder line = new StringBuilder().append(post.second());
+            for (JsonNode alert : post.body().path("alerts")) {
+                line.append(alert.path("status").asText().equals("firing") ? " +" : " -");
+                line.append(alert.at("/labels/instance").asText());
+            }
+            heard.add(line.toString());
+        });
         return heard;
     }
 
@@ -123,9 +117,7 @@ class DispatcherTest {
 
     @Test
     void aMutedRouteSendsAtTheFirstFlushAfterItsTimeInterval() {
-        watched.config(
-                FILE.formatted(", routes: [{mute_time_intervals: [early]}]", true)
-                        + """
+        watched.config(FILE.formatted(", routes: [{mute_time_intervals: [early]}]", true) + """
                         time_intervals:
                           - name: early
                             time_intervals: [{times: [{start_time: "08:00", end_time: "08:01"}]}]
@@ -138,18 +130,16 @@ class DispatcherTest {
 
     @Test
     void aWebhookHasTheKeysAndLinksOfAlertmanager() {
-        watched.config(
-                FILE.formatted(
-                        ", routes: [{match_re: {instance: a|b}, matchers: [alertname = Down],"
-                                + " group_by: [instance, alertname]}]",
-                        true));
+        watched.config(FILE.formatted(
+                ", routes: [{match_re: {instance: a|b}, matchers: [alertname = Down],"
+                        + " group_by: [instance, alertname]}]",
+                true));
         up("a", 0);
         watched.pass(10);
 
         JsonNode body = watched.webhooks().get(0).body();
         assertEquals(
-                "{}/{alertname=\"Down\",instance=~\"^(?:a|b)$\"}:{alertname=\"Down\","
-                        + " instance=\"a\"}",
+                "{}/{alertname=\"Down\",instance=~\"^(?:a|b)$\"}:{alertname=\"Down\"," + " instance=\"a\"}",
                 body.path("groupKey").asText());
         assertEquals(Watched.URL, body.path("externalURL").asText());
         assertEquals(
@@ -163,9 +153,8 @@ class DispatcherTest {
                 Kind.CONFIG,
                 "prometheus/0",
                 "global: {evaluation_interval: 7s, external_labels: {site: x, instance: lost}}");
-        watched.rules(
-                "rules: [{alert: A, expr: up, annotations: {a: '{{ $externalLabels.site }}"
-                        + " {{ $externalURL }}'}}]");
+        watched.rules("rules: [{alert: A, expr: up, annotations: {a: '{{ $externalLabels.site }}"
+                + " {{ $externalURL }}'}}]");
         up("a", 0);
         watched.pass(20);
 
@@ -192,21 +181,18 @@ class DispatcherTest {
         assertEquals(
                 List.of("firing 2000", "resolved 2000"),
                 watched.webhooks().stream()
-                        .map(
-                                one ->
-                                        one.body().path("status").asText()
-                                                + " "
-                                                + one.body().path("alerts").size())
+                        .map(one -> one.body().path("status").asText()
+                                + " "
+                                + one.body().path("alerts").size())
                         .toList());
         assertEquals(Map.of(), watched.board().snapshot().of(Kind.GROUP));
     }
 
     @Test
     void anAlertOnBothSidesOfAnInhibitionIsMutedOnlyByAPureSource() {
-        watched.config(
-                FILE.formatted("", true)
-                        + "inhibit_rules: [{source_matchers: ['instance=~a|b|c'],"
-                        + " target_match_re: {instance: b|c|d}}]");
+        watched.config(FILE.formatted("", true)
+                + "inhibit_rules: [{source_matchers: ['instance=~a|b|c'],"
+                + " target_match_re: {instance: b|c|d}}]");
         List.of("b", "c", "d").forEach(host -> up(host, 0));
         watched.pass(10);
         up("a", 0);
@@ -258,16 +244,13 @@ class DispatcherTest {
                 return;
             }
             flushAt += 20;
-            boolean isDue =
-                    firing.isEmpty()
-                            ? !told.isEmpty()
-                            : !told.containsAll(firing)
-                                    || (sendsResolved && alerts.containsValue(false))
-                                    || second - toldAt >= 50;
+            boolean isDue = firing.isEmpty()
+                    ? !told.isEmpty()
+                    : !told.containsAll(firing)
+                            || (sendsResolved && alerts.containsValue(false))
+                            || second - toldAt >= 50;
             StringBuilder line = new StringBuilder();
-            alerts.forEach(
-                    (host, fires) ->
-                            line.append(fires ? " +" + host : sendsResolved ? " -" + host : ""));
+            alerts.forEach((host, fires) -> line.append(fires ? " +" + host : sendsResolved ? " -" + host : ""));
             if (isDue) {
                 told = Set.copyOf(firing);
                 toldAt = second;

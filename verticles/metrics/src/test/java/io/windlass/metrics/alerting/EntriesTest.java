@@ -45,7 +45,8 @@ class EntriesTest {
             entries.change(tenant, Optional.empty(), changes);
             int asked = random.nextInt(2);
             assertEquals(
-                    tenants.get(asked), readers.get(random.nextInt(3)).load(asked).of(Kind.ALERT));
+                    tenants.get(asked),
+                    readers.get(random.nextInt(3)).load(asked).of(Kind.ALERT));
         }
     }
 
@@ -67,8 +68,7 @@ class EntriesTest {
             entries.change(0, new Change(other, "other", "{}"));
 
             assertEquals(other == Kind.SILENCE, RoundCommit.log(entries, 0, board));
-            assertEquals(
-                    other == Kind.SILENCE, entries.load(0).of(Kind.GROUP).containsKey(group.key()));
+            assertEquals(other == Kind.SILENCE, entries.load(0).of(Kind.GROUP).containsKey(group.key()));
             assertFalse(board.isAt(entries.load(0).version()));
         }
     }
@@ -78,7 +78,8 @@ class EntriesTest {
         for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
             entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text), true);
 
-            String read = ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
+            String read =
+                    ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");
             assertTrue(text.equals(read), "a text of " + text.length());
         }
     }

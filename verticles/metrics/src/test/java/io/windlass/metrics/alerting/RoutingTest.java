@@ -26,43 +26,38 @@ class RoutingTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<String> VALUES = List.of("x", "y", "xy", "x y", "x,y", "1.5", "'x'");
     private static final List<String> EXPRESSIONS = List.of("x|y", "x.*", ".+", "", "\\d\\.5|y");
-    private static final List<String> MATCHERS =
-            List.of(
-                    "%s=x",
-                    "%s = \"x,y\"",
-                    " %s != x y ",
-                    "%s='x'",
-                    "%s=\"\"",
-                    "%s!=\"\"",
-                    "%s=~x|y",
-                    "%s =~ \"\\d\\\\.5|x.*\"",
-                    "%s!~\"x.+\"",
-                    "{%s!=y, b=~\".*y?\",}",
-                    "%s!=xy,c!=1.5");
+    private static final List<String> MATCHERS = List.of(
+            "%s=x",
+            "%s = \"x,y\"",
+            " %s != x y ",
+            "%s='x'",
+            "%s=\"\"",
+            "%s!=\"\"",
+            "%s=~x|y",
+            "%s =~ \"\\d\\\\.5|x.*\"",
+            "%s!~\"x.+\"",
+            "{%s!=y, b=~\".*y?\",}",
+            "%s!=xy,c!=1.5");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Seeds(6)
     void anAlertTakesTheRoutesThatItTakesInAlertmanager(long seed) throws Exception {
         Random random = new Random(seed);
-        String file =
-                Json.write(
-                        Map.of(
-                                "route",
-                                Map.of("receiver", "r0", "routes", children(random, 3)),
-                                "receivers",
-                                IntStream.range(0, RECEIVERS)
-                                        .mapToObj(i -> Map.of("name", "r" + i))
-                                        .toList()));
+        String file = Json.write(Map.of(
+                "route",
+                Map.of("receiver", "r0", "routes", children(random, 3)),
+                "receivers",
+                IntStream.range(0, RECEIVERS)
+                        .mapToObj(i -> Map.of("name", "r" + i))
+                        .toList()));
         Path path = Files.writeString(directory.resolve("alertmanager.yml"), file);
-        RouteNode root =
-                AlertmanagerConfig.read(Section.of(Json.tree(file)), new Receivers(Map.of()))
-                        .root();
+        RouteNode root = AlertmanagerConfig.read(Section.of(Json.tree(file)), new Receivers(Map.of()))
+                .root();
         for (int i = 0; i < 8; i++) {
             Map<String, String> labels = new HashMap<>(Map.of("alertname", "A"));
-            NAMES.stream()
-                    .filter(name -> random.nextInt(4) > 0)
-                    .forEach(name -> labels.put(name, any(random, VALUES)));
+            NAMES.stream().filter(name -> random.nextInt(4) > 0).forEach(name -> labels.put(name, any(random, VALUES)));
 
             assertEquals(
                     amtool(path, labels),
@@ -97,11 +92,8 @@ class RoutingTest {
         return all.get(random.nextInt(all.size()));
     }
 
-    private static String amtool(Path file, Map<String, String> labels)
-            throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of("amtool", "config", "routes", "test", "--config.file=" + file));
+    private static String amtool(Path file, Map<String, String> labels) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("amtool", "config", "routes", "test", "--config.file=" + file));
         labels.forEach((name, value) -> command.add(name + "=\"" + value + "\""));
         Process process = new ProcessBuilder(command).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -39,11 +39,11 @@ class RulesApiTest {
     private static final class History implements Samples {
         @Override
         public SampleSource of(int tenant) {
-            long[] times = LongStream.range(0, 60).map(minute -> minute * 60_000).toArray();
-            double[] values =
-                    LongStream.range(0, 60)
-                            .mapToDouble(at -> at == 2 || at / 10 == 1 ? 1 : 0)
-                            .toArray();
+            long[] times =
+                    LongStream.range(0, 60).map(minute -> minute * 60_000).toArray();
+            double[] values = LongStream.range(0, 60)
+                    .mapToDouble(at -> at == 2 || at / 10 == 1 ? 1 : 0)
+                    .toArray();
             return (matchers, from, to, budget, reader) ->
                     reader.accept(new Series(Labels.of("host", "a"), times, values));
         }
@@ -69,21 +69,16 @@ class RulesApiTest {
                 node.entries(vertx),
                 node,
                 new History(),
-                new NotifierSettings(
-                        Optional.empty(),
-                        "",
-                        new NotifierSettings.Phone("", "", Secret.NONE, ""),
-                        ""));
+                new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), ""));
     }
 
     @Test
     void aRuleThatFailsIsCountedAndItsNeighbourFires() {
-        parts.putRules(
-                new AlertRequest(
-                        0,
-                        "file",
-                        name -> List.of(),
-                        "{rules: [{alert: Bad, expr: 'x[1m]'}, {alert: Good, expr: vector(1)}]}"));
+        parts.putRules(new AlertRequest(
+                0,
+                "file",
+                name -> List.of(),
+                "{rules: [{alert: Bad, expr: 'x[1m]'}, {alert: Good, expr: vector(1)}]}"));
         CompletableFuture<CallResult> round = new CompletableFuture<>();
         rounds.run(new RoundCall(0), round::complete);
         round.join();
@@ -104,10 +99,8 @@ class RulesApiTest {
 
     private static String group(String name, int count) {
         String rule =
-                "{\"alert\":\"A\",\"expr\":\"up\",\"annotations\":{\"a\":\"%s\"}}"
-                        .formatted("🔥".repeat(470) + "\\\\");
-        return "{\"name\":\"%s\",\"rules\":[%s]}"
-                .formatted(name, (rule + ",").repeat(count - 1) + rule);
+                "{\"alert\":\"A\",\"expr\":\"up\",\"annotations\":{\"a\":\"%s\"}}".formatted("🔥".repeat(470) + "\\\\");
+        return "{\"name\":\"%s\",\"rules\":[%s]}".formatted(name, (rule + ",").repeat(count - 1) + rule);
     }
 
     private Set<String> stored() {
@@ -117,9 +110,15 @@ class RulesApiTest {
     @Test
     void longGroupsAreKeptWholeAndLeaveNothingBehind() {
         String file = "{\"groups\":[%s,%s]}".formatted(group("a", 290), group("b/#1", 290));
-        assertEquals(Json.tree(file), Json.tree(parts.putRules(request("f", file)).json()));
         assertEquals(
-                290, new AlertState(rounds.entries().load(0)).rules.get("f/b/#1").rules().size());
+                Json.tree(file), Json.tree(parts.putRules(request("f", file)).json()));
+        assertEquals(
+                290,
+                new AlertState(rounds.entries().load(0))
+                        .rules
+                        .get("f/b/#1")
+                        .rules()
+                        .size());
 
         parts.putRules(request("f", group("a", 1)));
         assertEquals(Set.of("f/a"), stored());
@@ -134,14 +133,15 @@ class RulesApiTest {
         Map<String, String> groups = Map.of("f/a", group("a", 290), "f/b", group("b", 290));
         assertEquals(
                 List.of(15, 15),
-                StoredRules.replace(Map.of(), "f", groups).stream().map(List::size).toList());
+                StoredRules.replace(Map.of(), "f", groups).stream()
+                        .map(List::size)
+                        .toList());
     }
 
     @Test
     void aFileWithAGroupBeyondTheLimitChangesNothing() {
         String file = "{\"groups\":[%s,%s]}".formatted(group("a", 1), group("b", 310));
-        AlertingException refusal =
-                assertThrows(AlertingException.class, () -> parts.putRules(request("f", file)));
+        AlertingException refusal = assertThrows(AlertingException.class, () -> parts.putRules(request("f", file)));
 
         assertTrue(refusal.getMessage().contains("f/b has more than 300000"), refusal.getMessage());
         assertEquals(Set.of(), stored());
@@ -151,7 +151,8 @@ class RulesApiTest {
     void emptyFilesAndGroupsAreTaken() {
         parts.putRules(request("f", "groups: [{name: a, rules: []}, {name: b, rules: }]"));
         assertEquals(List.of(), listed("type", ""));
-        assertEquals("{\"groups\":[]}", parts.putRules(request("f", "groups: []")).json());
+        assertEquals(
+                "{\"groups\":[]}", parts.putRules(request("f", "groups: []")).json());
         assertEquals(Set.of(), stored());
     }
 
@@ -166,16 +167,13 @@ class RulesApiTest {
 
     /** The names of the listed groups and rules. */
     private List<String> listed(String parameter, String value) {
-        AlertRequest request =
-                new AlertRequest(
-                        0, "", name -> name.equals(parameter) ? List.of(value) : List.of(), "");
+        AlertRequest request = new AlertRequest(0, "", name -> name.equals(parameter) ? List.of(value) : List.of(), "");
         return Json.tree(rules.rules(request).json()).findValuesAsText("name");
     }
 
     @Test
     void rulesAreFilteredAsPrometheusDoes() {
-        parts.putRules(
-                request("f", "{name: g, rules: [{alert: A, expr: up, labels: {team: db}}]}"));
+        parts.putRules(request("f", "{name: g, rules: [{alert: A, expr: up, labels: {team: db}}]}"));
         parts.putRules(request("k", "{name: h, rules: [{record: r, expr: up}]}"));
 
         assertEquals(List.of("g", "A"), listed("type", "alert"));

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Another node that takes over at any time neither forgets a message nor repeats one. */
 class TakeOverTest {
 
-    private static final String RULES =
-            """
+    private static final String RULES = """
             name: load
             interval: 5s
             rules:

@@ -62,14 +62,11 @@ class WarmUpTest {
         "rate(x[2m]), 5 15 105 115, true"
     })
     void aRangeNeedsSamplesAtBothOfItsEnds(String query, String times, boolean isWhole) {
-        long[] all = Arrays.stream(times.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+        long[] all =
+                Arrays.stream(times.split(" ", -1)).mapToLong(Long::parseLong).toArray();
         Series series = new Series(Labels.of("host", "a"), all, new double[all.length]);
         WarmUp warmUp =
-                new WarmUp(
-                        (matchers, from, to, budget, reader) -> reader.accept(series),
-                        100,
-                        query,
-                        Set.of("host"));
+                new WarmUp((matchers, from, to, budget, reader) -> reader.accept(series), 100, query, Set.of("host"));
 
         warmUp.select(List.of(), 0, 120, new SampleBudget(100));
 

@@ -40,16 +40,13 @@ final class Watched {
     record Post(long second, JsonNode body) {}
 
     /** Metrics that have had their values for ever. */
-    private final SampleSource source =
-            (matchers, from, to, budget, reader) -> {
-                values.forEach(
-                        (labels, value) -> {
-                            if (Matchers.match(matchers, labels)) {
-                                reader.accept(
-                                        new Series(labels, new long[] {to}, new double[] {value}));
-                            }
-                        });
-            };
+    private final SampleSource source = (matchers, from, to, budget, reader) -> {
+        values.forEach((labels, value) -> {
+            if (Matchers.match(matchers, labels)) {
+                reader.accept(new Series(labels, new long[] {to}, new double[] {value}));
+            }
+        });
+    };
 
     Watched() {
         restart();
@@ -117,15 +114,14 @@ final class Watched {
     private void look() {
         for (RuleGroup group : board.rules.values()) {
             if (now % group.intervalMillis() == 0) {
-                Evaluation evaluation =
-                        new Evaluation(
-                                source,
-                                (time, samples) -> recorded.putAll(samples),
-                                board,
-                                now,
-                                () -> new SampleBudget(1_000_000),
-                                takeOver,
-                                URL);
+                Evaluation evaluation = new Evaluation(
+                        source,
+                        (time, samples) -> recorded.putAll(samples),
+                        board,
+                        now,
+                        () -> new SampleBudget(1_000_000),
+                        takeOver,
+                        URL);
                 group.rules().forEach(rule -> evaluation.run(group, rule));
             }
         }

@@ -92,7 +92,6 @@ class AlertsTest {
     }
 
     private static AlertsCommand command(Entry.Kind kind, String text) {
-        return new AlertsCommand.ChangeEntries(
-                0, Optional.empty(), List.of(new AlertsCommand.Change(kind, "a", text)));
+        return new AlertsCommand.ChangeEntries(0, Optional.empty(), List.of(new AlertsCommand.Change(kind, "a", text)));
     }
 }

@@ -13,8 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ApiEnvelopeTest {
-    private static String written(QueryResult.Type type, long[] times, double... values)
-            throws IOException {
+    private static String written(QueryResult.Type type, long[] times, double... values) throws IOException {
         List<Series> series = List.of(new Series(Labels.of("a", "é\""), times, values));
         QueryResult answer = new QueryResult(type, series, "text", List.of("w"), List.of());
         return ApiEnvelope.result(answer, 1_500, new SampleBudget(99)).body().toString();
@@ -39,13 +38,12 @@ class ApiEnvelopeTest {
     void theShortWayOfNumbersEndsWhereTheLongOneDoes() throws IOException {
         Random random = new Random(5);
         for (int i = 0; i < 20_000; i++) {
-            double value =
-                    switch (i % 4) {
-                        case 0 -> Double.longBitsToDouble(random.nextLong());
-                        case 1 -> random.nextInt(1_000_000) / Math.pow(10, random.nextInt(12));
-                        case 2 -> random.nextGaussian() * Math.pow(10, random.nextInt(30) - 10);
-                        default -> random.nextInt(9) - 4;
-                    };
+            double value = switch (i % 4) {
+                case 0 -> Double.longBitsToDouble(random.nextLong());
+                case 1 -> random.nextInt(1_000_000) / Math.pow(10, random.nextInt(12));
+                case 2 -> random.nextGaussian() * Math.pow(10, random.nextInt(30) - 10);
+                default -> random.nextInt(9) - 4;
+            };
             String answer = written(QueryResult.Type.SCALAR, new long[] {0}, value);
             String number = answer.substring(answer.indexOf("[0,\"") + 4, answer.indexOf("\"]}"));
             assertEquals(value, Double.parseDouble(number.replace("Inf", "Infinity")));

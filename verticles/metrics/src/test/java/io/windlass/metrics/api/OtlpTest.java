@@ -47,17 +47,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OtlpTest {
     private static final String JSON = "application/json; charset=utf-8";
     private static final String GAUGE = "{'name':'load','gauge':{'dataPoints':[{%s,'asInt':1}]}}";
-    private static final String SUMMARY =
-            """
+    private static final String SUMMARY = """
             {'name':'wait','unit':'s','summary':{'dataPoints':[{@,'count':'3','sum':4.5,
               'quantileValues':[{'value':1},{'quantile':0.5,'value':'Infinity'}]}]}}""";
 
     /** The SDK stamps its points with the real time. */
     private final long now = System.currentTimeMillis();
 
-    private final MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().metadata());
+    private final MetricMetadata metadata =
+            new MetricMetadata(SampleRoom.unlimited().metadata());
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private SampleStores stores;
     private StoredValues stored;
@@ -75,18 +76,13 @@ class OtlpTest {
 
     private ApiAnswer send(String type, String encoding, byte[] body) throws IOException {
         Parameters headers =
-                new Parameters("", "")
-                        .withHeader(Parameters.TYPE, type)
-                        .withHeader(Parameters.ENCODING, encoding);
-        return new OtlpApi(new RemoteWrite(stores, metadata))
-                .answer(new ApiRequest(0, List.of(), headers, body));
+                new Parameters("", "").withHeader(Parameters.TYPE, type).withHeader(Parameters.ENCODING, encoding);
+        return new OtlpApi(new RemoteWrite(stores, metadata)).answer(new ApiRequest(0, List.of(), headers, body));
     }
 
     /** A request with single quotes, and {@code @} for the present time. */
     private byte[] request(String... metrics) {
-        return ("{'resourceMetrics':[{'scopeMetrics':[{'metrics':["
-                        + String.join(",", metrics)
-                        + "]}]}]}")
+        return ("{'resourceMetrics':[{'scopeMetrics':[{'metrics':[" + String.join(",", metrics) + "]}]}]}")
                 .replace("@", "'timeUnixNano':'" + now + "000000'")
                 .replace('\'', '"')
                 .getBytes(StandardCharsets.UTF_8);
@@ -99,19 +95,15 @@ class OtlpTest {
     }
 
     private void exportBySdk(Consumer<Meter> measure) throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    ApiAnswer answer =
-                            send(
-                                    exchange.getRequestHeaders().getFirst(Parameters.TYPE),
-                                    exchange.getRequestHeaders().getFirst(Parameters.ENCODING),
-                                    exchange.getRequestBody().readAllBytes());
-                    exchange.sendResponseHeaders(answer.status(), -1);
-                    exchange.close();
-                });
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            ApiAnswer answer = send(
+                    exchange.getRequestHeaders().getFirst(Parameters.TYPE),
+                    exchange.getRequestHeaders().getFirst(Parameters.ENCODING),
+                    exchange.getRequestBody().readAllBytes());
+            exchange.sendResponseHeaders(answer.status(), -1);
+            exchange.close();
+        });
         server.start();
         try (SdkMeterProvider sdk = sdk(server.getAddress().getPort())) {
             measure.accept(sdk.get("test"));
@@ -123,16 +115,15 @@ class OtlpTest {
 
     private static SdkMeterProvider sdk(int port) {
         return SdkMeterProvider.builder()
-                .setResource(
-                        Resource.builder()
-                                .put("service.namespace", "shop")
-                                .put("service.name", "cart")
-                                .put("service.instance.id", "a")
-                                .put("process.args", "-v", "\"")
-                                .put("cores", 2L)
-                                .put("spot", true)
-                                .put("share", 0.5)
-                                .build())
+                .setResource(Resource.builder()
+                        .put("service.namespace", "shop")
+                        .put("service.name", "cart")
+                        .put("service.instance.id", "a")
+                        .put("process.args", "-v", "\"")
+                        .put("cores", 2L)
+                        .put("spot", true)
+                        .put("share", 0.5)
+                        .build())
                 .registerView(
                         InstrumentSelector.builder().setName("size").build(),
                         View.builder()
@@ -141,33 +132,28 @@ class OtlpTest {
                 .registerView(
                         InstrumentSelector.builder().setName("otel.*").build(),
                         View.builder().setAggregation(Aggregation.drop()).build())
-                .registerMetricReader(
-                        PeriodicMetricReader.create(
-                                OtlpHttpMetricExporter.builder()
-                                        .setEndpoint("http://127.0.0.1:" + port + "/v1/metrics")
-                                        .setCompression("gzip")
-                                        .build()))
+                .registerMetricReader(PeriodicMetricReader.create(OtlpHttpMetricExporter.builder()
+                        .setEndpoint("http://127.0.0.1:" + port + "/v1/metrics")
+                        .setCompression("gzip")
+                        .build()))
                 .build();
     }
 
     @Test
     void theInstrumentsOfTheSdkBecomeTheSeriesOfPrometheus() throws IOException {
         Attributes get = Attributes.of(AttributeKey.stringKey("http.method"), "GET");
-        exportBySdk(
-                meter -> {
-                    meter.counterBuilder("sent").setUnit("By").build().add(7, get);
-                    meter.upDownCounterBuilder("queue").setUnit("{job}").build().add(-2);
-                    meter.gaugeBuilder("cpu").setUnit("1").setDescription("Use").build().set(0.25);
-                    DoubleHistogram wait =
-                            meter.histogramBuilder("wait")
-                                    .setUnit("s")
-                                    .setExplicitBucketBoundariesAdvice(List.of(0.5, 1.0))
-                                    .build();
-                    List.of(0.25, 1.0, 4.0).forEach(wait::record);
-                });
+        exportBySdk(meter -> {
+            meter.counterBuilder("sent").setUnit("By").build().add(7, get);
+            meter.upDownCounterBuilder("queue").setUnit("{job}").build().add(-2);
+            meter.gaugeBuilder("cpu").setUnit("1").setDescription("Use").build().set(0.25);
+            DoubleHistogram wait = meter.histogramBuilder("wait")
+                    .setUnit("s")
+                    .setExplicitBucketBoundariesAdvice(List.of(0.5, 1.0))
+                    .build();
+            List.of(0.25, 1.0, 4.0).forEach(wait::record);
+        });
 
-        assertEquals(
-                """
+        assertEquals("""
                 cpu_ratio{T} 0.25
                 queue{T} -2
                 sent_bytes_total{http_method="GET", T} 7
@@ -178,18 +164,16 @@ class OtlpTest {
                 wait_seconds_bucket{T, le="1"} 2
                 wait_seconds_count{T} 3
                 wait_seconds_sum{T} 5.25
-                """,
-                stored.newest().replace("instance=\"a\", job=\"shop/cart\"", "T"));
+                """, stored.newest().replace("instance=\"a\", job=\"shop/cart\"", "T"));
         assertEquals(new MetricMetadata.Entry("gauge", "Use", ""), metadata.find(0, "cpu_ratio"));
     }
 
     @Test
     void anExponentialHistogramOfTheSdkKeepsItsBoundsAtTheFinestSchema() throws IOException {
-        exportBySdk(
-                meter -> {
-                    DoubleHistogram size = meter.histogramBuilder("size").build();
-                    List.of(0.0, 2.0, 2.001, 2.002).forEach(size::record);
-                });
+        exportBySdk(meter -> {
+            DoubleHistogram size = meter.histogramBuilder("size").build();
+            List.of(0.0, 2.0, 2.001, 2.002).forEach(size::record);
+        });
 
         Histogram size = stored.all().get(0).histogram(0).orElseThrow();
         assertEquals(8, size.shape().schema());
@@ -197,18 +181,16 @@ class OtlpTest {
         assertEquals(6.003, size.sum(), 1e-9);
         assertEquals(2, size.positive().size());
         assertEquals(
-                List.of(256, 257), List.of(size.positive().index(0), size.positive().index(1)));
+                List.of(256, 257),
+                List.of(size.positive().index(0), size.positive().index(1)));
         assertEquals(2, size.positive().count(1));
     }
 
     @Test
     void histogramsAndSummariesComeAsJsonToo() throws IOException {
-        export(
-                SUMMARY,
-                """
+        export(SUMMARY, """
                 {'name':'a','exponential_histogram':{'aggregationTemporality':2,'dataPoints':[{@,
-                  'count':3,'scale':-1,'negative':{'offset':-2,'bucketCounts':['1',0,2]}}]}}""",
-                """
+                  'count':3,'scale':-1,'negative':{'offset':-2,'bucketCounts':['1',0,2]}}]}}""", """
                 {'name':'b','histogram':{'dataPoints':[{@,'count':3,'bucketCounts':[1,2],
                   'explicitBounds':[2.5],'exemplars':[{'traceId':'ab'}]}],
                   'aggregationTemporality':'AGGREGATION_TEMPORALITY_CUMULATIVE'}}""");
@@ -217,8 +199,7 @@ class OtlpTest {
         assertEquals(
                 List.of(-1, -1, 1),
                 List.of(a.shape().schema(), a.negative().index(0), a.negative().index(1)));
-        assertEquals(
-                """
+        assertEquals("""
                 a{} histogram
                 b_bucket{le="+Inf"} 3
                 b_bucket{le="2.5"} 1
@@ -227,8 +208,7 @@ class OtlpTest {
                 wait_seconds_sum{} 4.5
                 wait_seconds{quantile="0"} 1
                 wait_seconds{quantile="0.5"} +Inf
-                """,
-                stored.newest());
+                """, stored.newest());
     }
 
     @ParameterizedTest
@@ -241,48 +221,43 @@ class OtlpTest {
         "2xx-rate, %, false, _2xx_rate_percent",
         "a:b, my unit, false, a:b_my_unit"
     })
-    void aNameGetsItsUnitAndItsType(String name, String unit, boolean isMonotonic, String expected)
-            throws IOException {
-        export(
-                "{'name':'%s','unit':'%s','sum':{'isMonotonic':%s,'aggregationTemporality':2,"
-                                .formatted(name, unit, isMonotonic)
-                        + "'dataPoints':[{@,'asInt':'-5'}]}}");
+    void aNameGetsItsUnitAndItsType(String name, String unit, boolean isMonotonic, String expected) throws IOException {
+        export("{'name':'%s','unit':'%s','sum':{'isMonotonic':%s,'aggregationTemporality':2,"
+                        .formatted(name, unit, isMonotonic)
+                + "'dataPoints':[{@,'asInt':'-5'}]}}");
 
         assertEquals(expected + "{} -5\n", stored.newest());
     }
 
     @Test
     void attributesThatGiveOneLabelAreJoined() throws IOException {
-        export(
-                GAUGE.formatted(
-                        """
+        export(GAUGE.formatted("""
                         @,'attributes':[{'key':'a_b','value':{'intValue':2}},
                           {'key':'a.b','value':{'bytesValue':'AQI='}},
                           {'key':'_c','value':{'kvlistValue':{'values':[{'key':'d'}]}}},
                           {'key':'1st','value':{'doubleValue':3}}]"""));
 
-        assertEquals(
-                "load{a_b=\"AQI=;2\", key_1st=\"3\", key_c=\"{\\\"d\\\":null}\"} 1\n",
-                stored.newest());
+        assertEquals("load{a_b=\"AQI=;2\", key_1st=\"3\", key_c=\"{\\\"d\\\":null}\"} 1\n", stored.newest());
     }
 
     @Test
     void aPointWithoutARecordedValueEndsItsSeries() throws IOException {
         export(GAUGE.formatted("@,'flags':1"), SUMMARY.replace("@", "@,'flags':1"));
 
-        assertEquals(5, stored.newest().lines().filter(line -> line.endsWith(" stale")).count());
+        assertEquals(
+                5,
+                stored.newest().lines().filter(line -> line.endsWith(" stale")).count());
     }
 
     @Test
     void refusedPointsAreCountedAndTheirNeighboursAreKept() throws IOException {
-        JsonObject partial =
-                export(
-                                "{'name':'hits','sum':{'aggregationTemporality':1,"
-                                        + "'dataPoints':[{@,'asInt':1},{@,'asInt':2}]}}",
-                                GAUGE.formatted("@,'attributes':[{'key':'.'}]"),
-                                GAUGE.formatted("'timeUnixNano':1"),
-                                GAUGE.formatted("@"))
-                        .getJsonObject("partialSuccess");
+        JsonObject partial = export(
+                        "{'name':'hits','sum':{'aggregationTemporality':1,"
+                                + "'dataPoints':[{@,'asInt':1},{@,'asInt':2}]}}",
+                        GAUGE.formatted("@,'attributes':[{'key':'.'}]"),
+                        GAUGE.formatted("'timeUnixNano':1"),
+                        GAUGE.formatted("@"))
+                .getJsonObject("partialSuccess");
 
         assertEquals("4", partial.getString("rejectedDataPoints"));
         String why = partial.getString("errorMessage");
@@ -295,8 +270,7 @@ class OtlpTest {
     void aServiceWithALongNameLosesOnlyItsOwnPoints() throws IOException {
         String name = "{'key':'service.name','value':{'stringValue':'" + "a".repeat(1_025) + "'}}";
         // Closes the resource of the first metric, and opens another one.
-        String between =
-                "]}],'resource':{'attributes':[" + name + "]}},{'scopeMetrics':[{'metrics':[";
+        String between = "]}],'resource':{'attributes':[" + name + "]}},{'scopeMetrics':[{'metrics':[";
         JsonObject answer = export(SUMMARY + between + GAUGE.formatted("@"));
 
         assertEquals("1", answer.getJsonObject("partialSuccess").getString("rejectedDataPoints"));
@@ -326,7 +300,9 @@ class OtlpTest {
         assertEquals(400, send(JSON, "gzip", good).status());
         assertEquals(400, send(JSON, "gzip", members.toByteArray()).status());
         assertEquals(400, send(JSON, "", Arrays.copyOf(good, good.length - 1)).status());
-        assertEquals(400, send(JSON, "", request(GAUGE.formatted("'flags':'1e9999999'"))).status());
+        assertEquals(
+                400,
+                send(JSON, "", request(GAUGE.formatted("'flags':'1e9999999'"))).status());
         assertEquals("", stored.newest());
     }
 

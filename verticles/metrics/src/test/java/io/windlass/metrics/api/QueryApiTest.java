@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class QueryApiTest {
     private static final long NOW = 1_700_000_000_000L;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final MemoryPool memory = new MemoryPool("queries", 400_000);
     private long stepMillis;
@@ -35,12 +36,11 @@ class QueryApiTest {
     @BeforeEach
     void open() throws IOException {
         stores = new SampleStores(directory, 9, () -> NOW);
-        api =
-                new QueryApi(
-                        stores,
-                        new MetricMetadata(SampleRoom.unlimited().metadata()),
-                        new QueryRoom(memory, 1),
-                        () -> now += stepMillis);
+        api = new QueryApi(
+                stores,
+                new MetricMetadata(SampleRoom.unlimited().metadata()),
+                new QueryRoom(memory, 1),
+                () -> now += stepMillis);
         SampleBatch batch = stores.of(0).batch();
         for (String host : List.of("a", "b", "c")) {
             batch.series(Labels.of(Labels.METRIC, "load", "host", host));
@@ -64,8 +64,7 @@ class QueryApiTest {
         stepMillis = 10_000;
         assertEquals(200, api.instant(asked(query)).status());
 
-        QueryException own =
-                assertThrows(QueryException.class, () -> api.instant(asked(query + "&timeout=5s")));
+        QueryException own = assertThrows(QueryException.class, () -> api.instant(asked(query + "&timeout=5s")));
         assertEquals(QueryException.Kind.TIMEOUT, own.kind());
         stepMillis = 130_000;
         assertThrows(QueryException.class, () -> api.instant(asked(query + "&timeout=1h")));
@@ -81,11 +80,10 @@ class QueryApiTest {
                 "{\"status\":\"success\",\"data\":[\"__name__\"]" + warning,
                 api.labelNames(asked("limit=1")).body().toString());
         String range = "start=1700000000&end=1700000001";
-        for (ApiAnswer answer :
-                List.of(
-                        api.series(asked("match[]=load&limit=2")),
-                        api.instant(asked("query=load&limit=2")),
-                        api.range(asked("query=load&limit=2&step=1&" + range)))) {
+        for (ApiAnswer answer : List.of(
+                api.series(asked("match[]=load&limit=2")),
+                api.instant(asked("query=load&limit=2")),
+                api.range(asked("query=load&limit=2&step=1&" + range)))) {
             assertEquals(3, answer.body().toString().split("host", -1).length);
             assertTrue(answer.body().toString().endsWith(warning));
         }
@@ -100,9 +98,8 @@ class QueryApiTest {
                 List.of("PromQL warning: quantile value should be between 0 and 1, got 2 (1:10)"),
                 answer.getJsonArray("warnings").getList());
         assertEquals(
-                List.of(
-                        "PromQL info: metric might not be a counter, name does not end in"
-                                + " _total/_sum/_count/_bucket: \"load\" (1:27)"),
+                List.of("PromQL info: metric might not be a counter, name does not end in"
+                        + " _total/_sum/_count/_bucket: \"load\" (1:27)"),
                 answer.getJsonArray("infos").getList());
     }
 
@@ -119,8 +116,9 @@ class QueryApiTest {
         stores.of(0).add(batch);
         String day = "&start=" + (NOW / 1_000 - 86_000) + "&end=" + NOW / 1_000 + "&step=43000";
 
-        String answer =
-                api.range(asked("query=round(sum(rate(cpu_total[5m])))" + day)).body().toString();
+        String answer = api.range(asked("query=round(sum(rate(cpu_total[5m])))" + day))
+                .body()
+                .toString();
 
         assertEquals(4, answer.split(",\"12\"]", -1).length, answer);
     }
@@ -144,9 +142,7 @@ class QueryApiTest {
         batch.series(Labels.of(Labels.METRIC, "load", "k8s.pod_name", "p"));
         batch.add(NOW, 1);
         stores.of(0).add(batch);
-        ApiRequest asked =
-                new ApiRequest(
-                        0, List.of("U__k8s_2e_pod__name"), new Parameters("", ""), new byte[0]);
+        ApiRequest asked = new ApiRequest(0, List.of("U__k8s_2e_pod__name"), new Parameters("", ""), new byte[0]);
 
         assertTrue(api.labelValues(asked).body().toString().contains("[\"p\"]"));
         assertEquals("_110000_", EscapedNames.unescape("U___110000_"));

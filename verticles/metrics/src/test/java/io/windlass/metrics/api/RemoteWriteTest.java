@@ -39,9 +39,11 @@ class RemoteWriteTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final Labels LOAD = Labels.of(Labels.METRIC, "load", "host", "a");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    private final MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().metadata());
+    private final MetricMetadata metadata =
+            new MetricMetadata(SampleRoom.unlimited().metadata());
     private SampleStores stores;
     private RemoteWrite write;
 
@@ -75,8 +77,10 @@ class RemoteWriteTest {
     private static byte[] sample(long time, double value) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(0x09);
-        out.writeBytes(
-                ByteBuffer.allocate(8).order(ByteOrder.LITTLE_ENDIAN).putDouble(value).array());
+        out.writeBytes(ByteBuffer.allocate(8)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putDouble(value)
+                .array());
         out.write(0x10);
         varint(time, out);
         return field(0x12, out.toByteArray());
@@ -103,8 +107,7 @@ class RemoteWriteTest {
     }
 
     private ApiAnswer sendBody(byte[] body) throws IOException {
-        return new WriteApi(write)
-                .answer(new ApiRequest(0, List.of(), new Parameters("", ""), body));
+        return new WriteApi(write).answer(new ApiRequest(0, List.of(), new Parameters("", ""), body));
     }
 
     private List<Series> kept() throws IOException {
@@ -122,10 +125,7 @@ class RemoteWriteTest {
         described[3] = (byte) about.length;
         System.arraycopy(about, 0, described, 4, about.length);
 
-        ApiAnswer answer =
-                send(
-                        series(LOAD, sample(NOW - 1, 0.5), sample(NOW, Double.NaN)),
-                        field(0x1A, described));
+        ApiAnswer answer = send(series(LOAD, sample(NOW - 1, 0.5), sample(NOW, Double.NaN)), field(0x1A, described));
 
         assertEquals(204, answer.status());
         Series load = kept().get(0);
@@ -147,10 +147,7 @@ class RemoteWriteTest {
     @Test
     void whatCanBeKeptIsKeptWhenTheRestIsRefused() throws IOException {
         send(series(LOAD, sample(NOW, 1)), series(LOAD.with("host", "b"), sample(NOW, 1)));
-        ApiAnswer full =
-                send(
-                        series(LOAD.with("host", "c"), sample(NOW, 1)),
-                        series(LOAD, sample(NOW - 5, 2)));
+        ApiAnswer full = send(series(LOAD.with("host", "c"), sample(NOW, 1)), series(LOAD, sample(NOW - 5, 2)));
         ApiAnswer old = send(series(LOAD, sample(1, 1), sample(NOW - 6, 3)));
 
         assertEquals(400, full.status());
@@ -233,19 +230,13 @@ class RemoteWriteTest {
     void aLongRequestIsStoredInSlicesAndAFullDiskAnswers507() throws IOException {
         boolean[] hasDiskRoom = {true};
         MemoryPool pool = new MemoryPool("series", 2_000_000);
-        stores =
-                new SampleStores(
-                        directory.resolve("small"),
-                        9,
-                        () -> NOW,
-                        new SampleRoom(pool, () -> hasDiskRoom[0]));
+        stores = new SampleStores(directory.resolve("small"), 9, () -> NOW, new SampleRoom(pool, () -> hasDiskRoom[0]));
         write = new RemoteWrite(stores, metadata);
-        byte[] message =
-                series(
-                        LOAD,
-                        IntStream.range(0, 30_000)
-                                .mapToObj(i -> sample(NOW - 30_000 + i, 1))
-                                .toArray(byte[][]::new));
+        byte[] message = series(
+                LOAD,
+                IntStream.range(0, 30_000)
+                        .mapToObj(i -> sample(NOW - 30_000 + i, 1))
+                        .toArray(byte[][]::new));
 
         assertEquals(204, send(message).status());
         assertEquals(30_000, write.stored());

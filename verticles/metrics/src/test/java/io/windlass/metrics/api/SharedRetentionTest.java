@@ -41,7 +41,8 @@ class SharedRetentionTest {
     private static final long DAY = 86_400_000;
     private static final int TENANT = 7;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Vertx vertx = Vertx.vertx();
     private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
@@ -58,20 +59,12 @@ class SharedRetentionTest {
         Node(String name) {
             stores = new SampleStores(directory.resolve(name), 9, () -> now);
             opened.add(stores);
-            Entries entries =
-                    new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
-            shared =
-                    new SharedRetention(
-                            new SharedRetention.Log(entries, () -> isFormat3, () -> true),
-                            stores,
-                            () -> true);
-            ClusterPeers alone =
-                    new ClusterPeers(name, List.of(), number -> ReplicaLink.NONE, Optional::empty);
-            put =
-                    new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
-                            .putRetention(
-                                    new ApiForwarder(
-                                            vertx, new SampleHolding(alone, stores.directory())));
+            Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
+            shared = new SharedRetention(
+                    new SharedRetention.Log(entries, () -> isFormat3, () -> true), stores, () -> true);
+            ClusterPeers alone = new ClusterPeers(name, List.of(), number -> ReplicaLink.NONE, Optional::empty);
+            put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
+                    .putRetention(new ApiForwarder(vertx, new SampleHolding(alone, stores.directory())));
         }
 
         Retention put(String body) throws IOException {
@@ -93,11 +86,10 @@ class SharedRetentionTest {
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {
-        onReply.accept(
-                Reply.of(
-                        isLeaderless
-                                ? new Unavailable(Unavailable.Reason.NO_LEADER, "no leader")
-                                : Plans.run(plan, List.of(log))));
+        onReply.accept(Reply.of(
+                isLeaderless
+                        ? new Unavailable(Unavailable.Reason.NO_LEADER, "no leader")
+                        : Plans.run(plan, List.of(log))));
     }
 
     @AfterEach

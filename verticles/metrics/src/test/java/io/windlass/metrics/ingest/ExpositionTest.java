@@ -15,28 +15,23 @@ class ExpositionTest {
     private final List<String> read = new ArrayList<>();
 
     private void read(String text, String type) {
-        new Exposition(
-                        text,
-                        type,
-                        new Exposition.Reader() {
-                            @Override
-                            public void sample(String series, double value, long timeMillis) {
-                                read.add(
-                                        Exposition.labels(series) + " " + value + " " + timeMillis);
-                            }
+        new Exposition(text, type, new Exposition.Reader() {
+                    @Override
+                    public void sample(String series, double value, long timeMillis) {
+                        read.add(Exposition.labels(series) + " " + value + " " + timeMillis);
+                    }
 
-                            @Override
-                            public void about(String metric, String what, String words) {
-                                read.add(what + " " + metric + ": " + words);
-                            }
-                        })
+                    @Override
+                    public void about(String metric, String what, String words) {
+                        read.add(what + " " + metric + ": " + words);
+                    }
+                })
                 .read();
     }
 
     @Test
     void theTextFormatIsRead() {
-        read(
-                """
+        read("""
                 # HELP http_requests_total The total number of requests.
                 # TYPE http_requests_total counter
                 http_requests_total{method="post",code="200"} 1027 1395066363000
@@ -45,28 +40,15 @@ class ExpositionTest {
                 msdos_file_access{path="C:\\\\DIR\\\\F}",error="no \\"x\\"\\n",} 1.5e9
                 plain 12.47
                 odd {a="b"} +Inf
-                """,
-                "text/plain; version=0.0.4");
+                """, "text/plain; version=0.0.4");
 
         assertEquals(
                 List.of(
                         "HELP http_requests_total: The total number of requests.",
                         "TYPE http_requests_total: counter",
-                        Labels.of(
-                                        Labels.METRIC,
-                                        "http_requests_total",
-                                        "method",
-                                        "post",
-                                        "code",
-                                        "200")
+                        Labels.of(Labels.METRIC, "http_requests_total", "method", "post", "code", "200")
                                 + " 1027.0 1395066363000",
-                        Labels.of(
-                                        Labels.METRIC,
-                                        "msdos_file_access",
-                                        "path",
-                                        "C:\\DIR\\F}",
-                                        "error",
-                                        "no \"x\"\n")
+                        Labels.of(Labels.METRIC, "msdos_file_access", "path", "C:\\DIR\\F}", "error", "no \"x\"\n")
                                 + " 1.5E9 -1",
                         "{__name__=\"plain\"} 12.47 -1",
                         "{__name__=\"odd\", a=\"b\"} Infinity -1"),
@@ -79,24 +61,22 @@ class ExpositionTest {
         read(text + "# EOF\n", OPEN_METRICS);
 
         assertEquals(
-                List.of("{__name__=\"foo_bucket\", le=\"1\"} 17.0 1520879607789", "EOF"),
-                List.of(read.get(0), "EOF"));
+                List.of("{__name__=\"foo_bucket\", le=\"1\"} 17.0 1520879607789", "EOF"), List.of(read.get(0), "EOF"));
         assertThrows(WireException.class, () -> read(text, OPEN_METRICS));
     }
 
     @Test
     void whatIsNoSampleIsRefused() {
-        for (String line :
-                List.of(
-                        "up",
-                        "up x",
-                        "up{",
-                        "up{a=\"b\"",
-                        "up{a=b} 1",
-                        "{} {",
-                        "up 1 2 3",
-                        "up{a=\"1\",a=\"2\"} 1",
-                        "<html>")) {
+        for (String line : List.of(
+                "up",
+                "up x",
+                "up{",
+                "up{a=\"b\"",
+                "up{a=b} 1",
+                "{} {",
+                "up 1 2 3",
+                "up{a=\"1\",a=\"2\"} 1",
+                "<html>")) {
             assertThrows(WireException.class, () -> read(line, ""), line);
         }
     }

@@ -16,10 +16,7 @@ public record StoredValues(SampleStores stores, int tenant) {
     /** All series, sorted. */
     public List<Series> all() throws IOException {
         Matcher named = Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, "");
-        return stores
-                .of(tenant)
-                .select(List.of(named), 0, Long.MAX_VALUE / 2, new SampleBudget(1 << 30))
-                .stream()
+        return stores.of(tenant).select(List.of(named), 0, Long.MAX_VALUE / 2, new SampleBudget(1 << 30)).stream()
                 .sorted(Comparator.comparing(Series::labels))
                 .toList();
     }

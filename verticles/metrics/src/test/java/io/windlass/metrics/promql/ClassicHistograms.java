@@ -52,14 +52,11 @@ final class ClassicHistograms {
 
     private Parts parts(Labels labels, long timeMillis) {
         String name = labels.metric().substring(0, labels.metric().lastIndexOf('_'));
-        return all.computeIfAbsent(
-                        labels.with("le", "").with(Labels.METRIC, name), first -> new HashMap<>())
+        return all.computeIfAbsent(labels.with("le", "").with(Labels.METRIC, name), first -> new HashMap<>())
                 .computeIfAbsent(timeMillis, first -> new Parts());
     }
 
     void putInto(MemorySource source) {
-        all.forEach(
-                (labels, times) ->
-                        times.forEach((time, parts) -> source.put(labels, time, parts.joined())));
+        all.forEach((labels, times) -> times.forEach((time, parts) -> source.put(labels, time, parts.joined())));
     }
 }

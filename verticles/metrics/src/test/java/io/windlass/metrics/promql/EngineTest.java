@@ -24,15 +24,17 @@ class EngineTest {
     @ParameterizedTest
     @ValueSource(strings = {"selection", "operators", "histograms", "buckets", "durations"})
     void answersAreThoseOfTheFile(String name) throws IOException, URISyntaxException {
-        Path file =
-                Path.of(
-                        Objects.requireNonNull(getClass().getResource("/promql/" + name + ".test"))
-                                .toURI());
+        Path file = Path.of(Objects.requireNonNull(getClass().getResource("/promql/" + name + ".test"))
+                .toURI());
 
         List<TestFile.Outcome> outcomes = TestFile.run(file);
 
-        assertEquals(List.of(), outcomes.stream().filter(one -> one.fault().isPresent()).toList());
-        assertEquals(List.of(), outcomes.stream().filter(one -> one.flag().isPresent()).toList());
+        assertEquals(
+                List.of(),
+                outcomes.stream().filter(one -> one.fault().isPresent()).toList());
+        assertEquals(
+                List.of(),
+                outcomes.stream().filter(one -> one.flag().isPresent()).toList());
     }
 
     @Test
@@ -40,9 +42,7 @@ class EngineTest {
         source.put(Labels.of("__name__", "x_total"), 0, 1);
         for (Function function : Function.declared()) {
             String arguments =
-                    function.arguments().stream()
-                            .map(EngineTest::argument)
-                            .collect(Collectors.joining(", "));
+                    function.arguments().stream().map(EngineTest::argument).collect(Collectors.joining(", "));
             String query = function.name() + "(" + arguments + ")";
 
             new Engine(source, true).instant(query, 0, new SampleBudget(1000));
@@ -69,11 +69,11 @@ class EngineTest {
 
         assertEquals(QueryResult.Type.MATRIX, all.type());
         assertEquals(
-                List.of("a", "b"), all.series().stream().map(s -> s.labels().metric()).toList());
+                List.of("a", "b"),
+                all.series().stream().map(s -> s.labels().metric()).toList());
         assertEquals(
-                List.of(
-                        "PromQL info: metric might not be a counter, name does not end in"
-                                + " _total/_sum/_count/_bucket: \"b\" (1:6)"),
+                List.of("PromQL info: metric might not be a counter, name does not end in"
+                        + " _total/_sum/_count/_bucket: \"b\" (1:6)"),
                 doubtful.infos());
     }
 
@@ -103,15 +103,12 @@ class EngineTest {
         assertRefused("-".repeat(5000) + "1");
         assertRefused("1" + "+1".repeat(5000));
         assertRefused("b" + "[1m:]".repeat(5000));
-        assertThrows(
-                QueryException.class,
-                () -> engine.instant("rate(b[5m])", 20, new SampleBudget(1000, () -> true)));
+        assertThrows(QueryException.class, () -> engine.instant("rate(b[5m])", 20, new SampleBudget(1000, () -> true)));
         assertThrows(QueryException.class, () -> range("b", 12_000 * MINUTE));
     }
 
     private void assertRefused(String query) {
-        assertThrows(
-                QueryException.class, () -> engine.instant(query, 20, new SampleBudget(1_000_000)));
+        assertThrows(QueryException.class, () -> engine.instant(query, 20, new SampleBudget(1_000_000)));
     }
 
     @Test
@@ -120,8 +117,7 @@ class EngineTest {
         source.put(Labels.of("__name__", "b", "job", "api"), 0, 2);
 
         assertEquals(3, range("sum({job='api'})", 0).series().get(0).value(0));
-        QueryException refusal =
-                assertThrows(QueryException.class, () -> range("sum(abs({job='api'}))", 0));
+        QueryException refusal = assertThrows(QueryException.class, () -> range("sum(abs({job='api'}))", 0));
         assertTrue(refusal.getMessage().contains("same labelset"), refusal.getMessage());
     }
 
@@ -134,10 +130,8 @@ class EngineTest {
 
     @Test
     void experimentalFunctionsAreNotEnabled() {
-        QueryException refusal =
-                assertThrows(
-                        QueryException.class,
-                        () -> engine.instant("mad_over_time(b[5m])", 0, new SampleBudget(1000)));
+        QueryException refusal = assertThrows(
+                QueryException.class, () -> engine.instant("mad_over_time(b[5m])", 0, new SampleBudget(1000)));
 
         assertTrue(refusal.getMessage().endsWith("function \"mad_over_time\" is not enabled"));
     }
@@ -148,12 +142,9 @@ class EngineTest {
             source.put(Labels.of("__name__", "b", "le", "bound" + i), 0, 1);
         }
 
-        List<String> warnings =
-                engine.instant(
-                                "histogram_quantile(1, b) or histogram_quantile(0, b)",
-                                0,
-                                new SampleBudget(1000))
-                        .warnings();
+        List<String> warnings = engine.instant(
+                        "histogram_quantile(1, b) or histogram_quantile(0, b)", 0, new SampleBudget(1000))
+                .warnings();
 
         assertEquals(11, warnings.size());
         assertEquals("3 more warning annotations omitted", warnings.get(10));

@@ -12,14 +12,11 @@ final class Evaluation {
 
     private static final String VERB = "eval(?:_(fail|warn|info|ordered))?\\s+";
     private static final String STEPS = "from\\s+(\\S+)\\s+to\\s+(\\S+)\\s+step\\s+(\\S+)";
-    private static final Pattern INSTANT =
-            Pattern.compile(VERB + "instant\\s+(?:at\\s+)?(\\S+)\\s+(.+)");
+    private static final Pattern INSTANT = Pattern.compile(VERB + "instant\\s+(?:at\\s+)?(\\S+)\\s+(.+)");
     private static final Pattern RANGE = Pattern.compile(VERB + "range\\s+" + STEPS + "\\s+(.+)");
     private static final Pattern RANGE_VECTOR = Pattern.compile("expect range vector " + STEPS);
     private static final Pattern EXPECT =
-            Pattern.compile(
-                    "expect\\s+(?:(no_warn|no_info|ordered)|"
-                            + "(fail|warn|info)(?:\\s+(msg|regex):(.*))?)");
+            Pattern.compile("expect\\s+(?:(no_warn|no_info|ordered)|" + "(fail|warn|info)(?:\\s+(msg|regex):(.*))?)");
     private static final Pattern OF_QUERY = Pattern.compile("(?i)\\b(start|end|step|range)\\(\\)");
     private static final long MINUTE = 60_000;
 
@@ -75,25 +72,21 @@ final class Evaluation {
     }
 
     private void read(String written) {
-        String line =
-                written.replaceFirst("^expected_fail_message", "expect fail msg:")
-                        .replaceFirst("^expected_fail_regexp", "expect fail regex:");
+        String line = written.replaceFirst("^expected_fail_message", "expect fail msg:")
+                .replaceFirst("^expected_fail_regexp", "expect fail regex:");
         Matcher expect = EXPECT.matcher(line);
         Matcher vector = RANGE_VECTOR.matcher(line);
         if (expect.matches()) {
             String message = expect.group(4) == null ? "" : expect.group(4).strip();
             boolean isExact = "msg".equals(expect.group(3));
-            expectations.add(
-                    new Expectation(
-                            expect.group(1) == null ? expect.group(2) : expect.group(1),
-                            Pattern.compile(
-                                    isExact ? "^" + Pattern.quote(message) + "$" : message)));
+            expectations.add(new Expectation(
+                    expect.group(1) == null ? expect.group(2) : expect.group(1),
+                    Pattern.compile(isExact ? "^" + Pattern.quote(message) + "$" : message)));
         } else if (vector.matches()) {
             times = grid(vector, 1);
             type = QueryResult.Type.MATRIX;
         } else if (line.startsWith("expect string ")
-                && Parser.parse(line.substring("expect string ".length()), false)
-                        instanceof Expression.Text string) {
+                && Parser.parse(line.substring("expect string ".length()), false) instanceof Expression.Text string) {
             text = string.value();
             type = QueryResult.Type.STRING;
         } else if (Numbers.isNumber(line)) {
@@ -115,10 +108,9 @@ final class Evaluation {
     /** Runs the query. Returns what is wrong with the answer, nothing if it is as expected. */
     Optional<String> run(Engine engine) {
         try {
-            QueryResult answer =
-                    isInstant
-                            ? engine.instant(query, asked.start(), new SampleBudget(50_000_000))
-                            : range(engine, asked.start(), endMillis, asked.step());
+            QueryResult answer = isInstant
+                    ? engine.instant(query, asked.start(), new SampleBudget(50_000_000))
+                    : range(engine, asked.start(), endMillis, asked.step());
             if (expects("fail")) {
                 return Optional.of("it did not fail");
             }
@@ -139,11 +131,10 @@ final class Evaluation {
 
     /** Each line of a kind needs a message, and then each message a line. */
     private Optional<String> messages(String kind, List<String> messages) {
-        List<Pattern> expected =
-                expectations.stream()
-                        .filter(one -> one.kind().equals(kind))
-                        .map(Expectation::message)
-                        .toList();
+        List<Pattern> expected = expectations.stream()
+                .filter(one -> one.kind().equals(kind))
+                .map(Expectation::message)
+                .toList();
         for (Pattern pattern : expected) {
             if (messages.stream().noneMatch(pattern.asPredicate())) {
                 return Optional.of("expected " + kind + " " + pattern + ", got " + messages);
@@ -151,7 +142,8 @@ final class Evaluation {
         }
         return messages.stream()
                 .filter(message -> expects(kind) || expects("no_" + kind))
-                .filter(message -> expected.stream().noneMatch(one -> one.matcher(message).find()))
+                .filter(message ->
+                        expected.stream().noneMatch(one -> one.matcher(message).find()))
                 .map(message -> "unexpected " + message)
                 .findFirst();
     }
@@ -181,24 +173,20 @@ final class Evaluation {
             if (at >= 0) {
                 List<Histogram> histogram = series.histogram(at).stream().toList();
                 double[] value = {histogram.isEmpty() ? series.value(at) : Series.mark(0)};
-                middle.add(
-                        new Series(series.labels(), new long[] {asked.start()}, value)
-                                .with(value, histogram));
+                middle.add(new Series(series.labels(), new long[] {asked.start()}, value).with(value, histogram));
             }
         }
         return compare(middle).map(fault -> "as a range query: " + fault);
     }
 
     private Optional<String> compare(List<Series> series) {
-        boolean isSame =
-                series.size() == results.size()
-                        && series.stream().map(Series::labels).distinct().count() == series.size();
+        boolean isSame = series.size() == results.size()
+                && series.stream().map(Series::labels).distinct().count() == series.size();
         for (int i = 0; isSame && i < series.size(); i++) {
             Series found = series.get(i);
-            isSame =
-                    expects("ordered")
-                            ? isSame(results.get(i), found)
-                            : results.stream().anyMatch(expected -> isSame(expected, found));
+            isSame = expects("ordered")
+                    ? isSame(results.get(i), found)
+                    : results.stream().anyMatch(expected -> isSame(expected, found));
         }
         return isSame
                 ? Optional.empty()
@@ -219,14 +207,10 @@ final class Evaluation {
                 return false;
             }
             Optional<Histogram> found = series.histogram(at);
-            boolean isSame =
-                    Series.isMark(value.get())
-                            ? found.filter(
-                                            expected.histograms().get(Series.place(value.get()))
-                                                    ::matches)
-                                    .isPresent()
-                            : found.isEmpty()
-                                    && SeriesNotation.isNear(value.get(), series.value(at));
+            boolean isSame = Series.isMark(value.get())
+                    ? found.filter(expected.histograms().get(Series.place(value.get()))::matches)
+                            .isPresent()
+                    : found.isEmpty() && SeriesNotation.isNear(value.get(), series.value(at));
             if (!isSame) {
                 return false;
             }
@@ -240,10 +224,7 @@ final class Evaluation {
         for (int i = 0; i < Math.min(12, series.size()); i++) {
             double value = series.value(i);
             text.append(' ');
-            text.append(
-                    series.histogram(i)
-                            .map(Histogram::toString)
-                            .orElseGet(() -> Numbers.text(value)));
+            text.append(series.histogram(i).map(Histogram::toString).orElseGet(() -> Numbers.text(value)));
         }
         return text.toString();
     }

@@ -11,13 +11,12 @@ final class FeatureFlags {
     static final String DELAYED_NAME_REMOVAL = "promql-delayed-name-removal";
 
     private static final Set<String> FUNCTIONS =
-            Set.of(
-                    ("double_exponential_smoothing end histogram_quantiles info limit_ratio limitk"
-                                    + " mad_over_time max_of min_of range sort_by_label"
-                                    + " sort_by_label_desc start start_timestamp step"
-                                    + " ts_of_first_over_time ts_of_last_over_time"
-                                    + " ts_of_max_over_time ts_of_min_over_time")
-                            .split(" ", -1));
+            Set.of(("double_exponential_smoothing end histogram_quantiles info limit_ratio limitk"
+                            + " mad_over_time max_of min_of range sort_by_label"
+                            + " sort_by_label_desc start start_timestamp step"
+                            + " ts_of_first_over_time ts_of_last_over_time"
+                            + " ts_of_max_over_time ts_of_min_over_time")
+                    .split(" ", -1));
     private static final Pattern REFUSED_FUNCTION =
             Pattern.compile("function (?:with name )?\"(\\w+)\"(?: is not enabled)?$");
     private static final Pattern REFUSED_WORD = Pattern.compile("unexpected identifier \"(\\w+)\"");
@@ -49,7 +48,6 @@ final class FeatureFlags {
         if (line.matches("[^\\s{]*(\\{.*})?@st\\s.*")) {
             return Optional.of("use-start-timestamps");
         }
-        return Optional.of("type-and-unit-labels")
-                .filter(flag -> line.matches(".*\\b__(type|unit)__\\s*=.*"));
+        return Optional.of("type-and-unit-labels").filter(flag -> line.matches(".*\\b__(type|unit)__\\s*=.*"));
     }
 }

@@ -15,11 +15,9 @@ import java.util.regex.Pattern;
  *     gauge} from the others
  */
 record HistogramNotation(Histogram histogram, boolean hasHint) {
-    private static final Set<String> NAMES =
-            Set.of(
-                    ("schema sum count z_bucket z_bucket_w custom_values buckets offset"
-                                    + " n_buckets n_offset counter_reset_hint")
-                            .split(" ", -1));
+    private static final Set<String> NAMES = Set.of(("schema sum count z_bucket z_bucket_w custom_values buckets offset"
+                    + " n_buckets n_offset counter_reset_hint")
+            .split(" ", -1));
     private static final Pattern MEMBER = Pattern.compile("(\\w+):(\\[[^]]*]|\\S+)");
 
     static HistogramNotation parse(String text) {
@@ -31,20 +29,18 @@ record HistogramNotation(Histogram histogram, boolean hasHint) {
         if (!NAMES.containsAll(members.keySet()) || !member.replaceAll("").isBlank()) {
             throw new IllegalArgumentException("no histogram: " + text);
         }
-        Histogram.Shape shape =
-                new Histogram.Shape(
-                        (int) number(members, "schema"),
-                        number(members, "z_bucket_w"),
-                        numbers(members.getOrDefault("custom_values", "[]")));
-        Histogram histogram =
-                new Histogram(
-                        shape,
-                        number(members, "count"),
-                        number(members, "sum"),
-                        number(members, "z_bucket"),
-                        buckets(members, "buckets", "offset"),
-                        buckets(members, "n_buckets", "n_offset"),
-                        members.getOrDefault("counter_reset_hint", "").equals("gauge"));
+        Histogram.Shape shape = new Histogram.Shape(
+                (int) number(members, "schema"),
+                number(members, "z_bucket_w"),
+                numbers(members.getOrDefault("custom_values", "[]")));
+        Histogram histogram = new Histogram(
+                shape,
+                number(members, "count"),
+                number(members, "sum"),
+                number(members, "z_bucket"),
+                buckets(members, "buckets", "offset"),
+                buckets(members, "n_buckets", "n_offset"),
+                members.getOrDefault("counter_reset_hint", "").equals("gauge"));
         return new HistogramNotation(histogram, members.containsKey("counter_reset_hint"));
     }
 
@@ -86,9 +82,7 @@ record HistogramNotation(Histogram histogram, boolean hasHint) {
     private static boolean isNear(BucketCounts expected, BucketCounts found) {
         boolean isNear = expected.size() == found.size();
         for (int i = 0; isNear && i < expected.size(); i++) {
-            isNear =
-                    expected.index(i) == found.index(i)
-                            && isNear(expected.count(i), found.count(i));
+            isNear = expected.index(i) == found.index(i) && isNear(expected.count(i), found.count(i));
         }
         return isNear;
     }

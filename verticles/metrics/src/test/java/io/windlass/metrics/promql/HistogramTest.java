@@ -25,8 +25,7 @@ class HistogramTest {
     @Test
     void aWiderZeroTakesInTheBucketsThatItCuts() {
         Histogram wide = of("schema:0 count:1 z_bucket:1 z_bucket_w:0.6");
-        Histogram narrow =
-                of("schema:0 count:5 z_bucket:1 z_bucket_w:0.01 buckets:[2 1] n_buckets:[1]");
+        Histogram narrow = of("schema:0 count:5 z_bucket:1 z_bucket_w:0.01 buckets:[2 1] n_buckets:[1]");
 
         assertEquals(
                 "{count:6, sum:0, [-1,1]:5, (1,2]:1}",
@@ -47,16 +46,14 @@ class HistogramTest {
 
     @Test
     void whereAQuantileLiesIsThePartBelowIt() {
-        Histogram histogram =
-                of("schema:2 count:12 sum:20 z_bucket:2 z_bucket_w:0.1 buckets:[3 0 4 3]");
+        Histogram histogram = of("schema:2 count:12 sum:20 z_bucket:2 z_bucket_w:0.1 buckets:[3 0 4 3]");
 
         for (double share : new double[] {0.05, 0.2, 0.5, 0.9, 1}) {
             double value = HistogramFunctions.quantile(histogram, share);
             double below = HistogramFunctions.fraction(histogram, Double.NEGATIVE_INFINITY, value);
             assertEquals(share, below, 1e-9);
         }
-        assertEquals(
-                Math.pow(2, 0.5), HistogramFunctions.quantile(of("count:2 buckets:[0 2]"), 0.5));
+        assertEquals(Math.pow(2, 0.5), HistogramFunctions.quantile(of("count:2 buckets:[0 2]"), 0.5));
     }
 
     @Test

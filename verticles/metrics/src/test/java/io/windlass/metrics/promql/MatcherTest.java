@@ -30,8 +30,7 @@ class MatcherTest {
     @Test
     void aMalformedExpressionIsRefusedWithItsReason() {
         QueryException refusal =
-                assertThrows(
-                        QueryException.class, () -> Matcher.of("job", Matcher.Kind.MATCHES, "a("));
+                assertThrows(QueryException.class, () -> Matcher.of("job", Matcher.Kind.MATCHES, "a("));
 
         assertEquals(QueryException.Kind.BAD_DATA, refusal.kind());
         assertTrue(refusal.getMessage().startsWith("error parsing regexp: "));
@@ -61,12 +60,9 @@ class MatcherTest {
 
     @Test
     void nestedRepetitionsAreRefusedBeforeTheyAreUnrolled() {
-        assertThrows(
-                QueryException.class,
-                () -> Matcher.of("a", Matcher.Kind.MATCHES, "(([)]{1000}){1,1000}){1000,}"));
-        assertTrue(
-                Matcher.of("a", Matcher.Kind.MATCHES, "(\\d{1,3}\\.){3}[0-9]{1,3}")
-                        .matches("10.0.0.1"));
+        assertThrows(QueryException.class, () -> Matcher.of("a", Matcher.Kind.MATCHES, "(([)]{1000}){1,1000}){1000,}"));
+        assertTrue(Matcher.of("a", Matcher.Kind.MATCHES, "(\\d{1,3}\\.){3}[0-9]{1,3}")
+                .matches("10.0.0.1"));
     }
 
     @Test
@@ -76,8 +72,7 @@ class MatcherTest {
 
         for (String many : List.of(one.repeat(3), "a='b',".repeat(100_000))) {
             for (Executable parse :
-                    List.<Executable>of(
-                            () -> Engine.check("x{" + many + "}"), () -> Matchers.parse(many))) {
+                    List.<Executable>of(() -> Engine.check("x{" + many + "}"), () -> Matchers.parse(many))) {
                 QueryException refusal = assertThrows(QueryException.class, parse);
                 assertEquals(QueryException.Kind.BAD_DATA, refusal.kind());
                 assertTrue(refusal.getMessage().contains("32 MB"), refusal.getMessage());

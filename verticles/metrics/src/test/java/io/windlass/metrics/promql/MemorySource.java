@@ -29,19 +29,14 @@ final class MemorySource implements SampleSource {
 
     @Override
     public void read(
-            List<Matcher> matchers,
-            long fromMillis,
-            long toMillis,
-            SampleBudget budget,
-            Consumer<Series> reader) {
-        samples.forEach(
-                (labels, all) -> {
-                    if (pass(matchers, labels) && fromMillis <= toMillis) {
-                        Map<Long, Double> part = all.subMap(fromMillis, true, toMillis, true);
-                        budget.take(part.size());
-                        reader.accept(series(labels, part));
-                    }
-                });
+            List<Matcher> matchers, long fromMillis, long toMillis, SampleBudget budget, Consumer<Series> reader) {
+        samples.forEach((labels, all) -> {
+            if (pass(matchers, labels) && fromMillis <= toMillis) {
+                Map<Long, Double> part = all.subMap(fromMillis, true, toMillis, true);
+                budget.take(part.size());
+                reader.accept(series(labels, part));
+            }
+        });
     }
 
     private static boolean pass(List<Matcher> matchers, Labels labels) {

@@ -30,7 +30,9 @@ public final class PromqlMain {
     private static boolean run(Path folder, PrintStream out) throws IOException {
         List<Path> files;
         try (Stream<Path> found = Files.list(folder)) {
-            files = found.filter(file -> file.toString().endsWith(".test")).sorted().toList();
+            files = found.filter(file -> file.toString().endsWith(".test"))
+                    .sorted()
+                    .toList();
         }
         List<TestFile.Outcome> all = new ArrayList<>();
         for (Path file : files) {

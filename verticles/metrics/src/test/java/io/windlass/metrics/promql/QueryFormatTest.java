@@ -9,10 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QueryFormatTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     SUM(rate(a[90s]))BY(x,y) | sum by (x, y) (rate(a[1m30s]))
                     a{z='1',b=~`\\d`} | a{b=~"\\\\d",z="1"}
                     ((a/b))*1e2 # why | ((a / b)) * 100
@@ -33,8 +30,7 @@ class QueryFormatTest {
     @Test
     void aLongQueryIsSplitFromTheOutside() {
         String name = "a".repeat(50);
-        assertEquals(
-                """
+        assertEquals("""
                   topk by (x) (
                     3,
                     (
@@ -45,8 +41,6 @@ class QueryFormatTest {
                   )
                 >
                   1\
-                """
-                        .replace("N", name),
-                QueryFormat.of("topk(3,(rate(N[5m])+N))by(x)>1".replace("N", name)));
+                """.replace("N", name), QueryFormat.of("topk(3,(rate(N[5m])+N))by(x)>1".replace("N", name)));
     }
 }

@@ -22,33 +22,19 @@ class QueryRoomTest {
     private final QueryRoom room = new QueryRoom(pool, 1);
 
     /** 400 counters that rise by 1 a second; their samples take six times the pool. */
-    private final Engine engine =
-            new Engine(
-                    (matchers, from, to, budget, reader) -> {
-                        long[] times =
-                                LongStream.range(0, STEPS).map(step -> step * MINUTE).toArray();
-                        double[] values =
-                                LongStream.of(times).mapToDouble(time -> time / 1_000.0).toArray();
-                        for (int i = 0; i < 400; i++) {
-                            budget.take(STEPS);
-                            reader.accept(
-                                    new Series(
-                                            Labels.of(Labels.METRIC, "x_total", "id", "i" + i),
-                                            times,
-                                            values));
-                        }
-                    });
+    private final Engine engine = new Engine((matchers, from, to, budget, reader) -> {
+        long[] times = LongStream.range(0, STEPS).map(step -> step * MINUTE).toArray();
+        double[] values =
+                LongStream.of(times).mapToDouble(time -> time / 1_000.0).toArray();
+        for (int i = 0; i < 400; i++) {
+            budget.take(STEPS);
+            reader.accept(new Series(Labels.of(Labels.METRIC, "x_total", "id", "i" + i), times, values));
+        }
+    });
 
     private Series range(String query) {
         try (SampleBudget budget = room.ofRequest(0, () -> false)) {
-            return budget.run(
-                            () ->
-                                    engine.range(
-                                            query,
-                                            150 * MINUTE,
-                                            (STEPS - 1) * MINUTE,
-                                            MINUTE / 10,
-                                            budget))
+            return budget.run(() -> engine.range(query, 150 * MINUTE, (STEPS - 1) * MINUTE, MINUTE / 10, budget))
                     .series()
                     .get(0);
         } finally {
@@ -73,8 +59,7 @@ class QueryRoomTest {
 
     @Test
     void aResultBeyondTheMemoryIsRefusedForGood() {
-        QueryException refusal =
-                assertThrows(QueryException.class, () -> range("rate(x_total[5m])"));
+        QueryException refusal = assertThrows(QueryException.class, () -> range("rate(x_total[5m])"));
 
         assertEquals(QueryException.Kind.EXECUTION, refusal.kind());
         assertTrue(refusal.getMessage().contains("memory for queries"), refusal.getMessage());
@@ -91,12 +76,10 @@ class QueryRoomTest {
                     QueryException.Kind.UNAVAILABLE,
                     assertThrows(
                                     QueryException.class,
-                                    () ->
-                                            late.run(
-                                                    () -> {
-                                                        late.take(1);
-                                                        return 0;
-                                                    }))
+                                    () -> late.run(() -> {
+                                        late.take(1);
+                                        return 0;
+                                    }))
                             .kind());
             assertEquals(
                     400,
@@ -112,20 +95,16 @@ class QueryRoomTest {
         SampleBudget other = room.ofRequest(0, () -> false);
         other.takeBytes(150_000);
         // The waiting query asks whether it is late, and the other one ends at that moment.
-        try (SampleBudget waiting =
-                room.ofRequest(
-                        0,
-                        () -> {
-                            other.close();
-                            return false;
-                        })) {
+        try (SampleBudget waiting = room.ofRequest(0, () -> {
+            other.close();
+            return false;
+        })) {
             int[] attempts = {0};
-            waiting.run(
-                    () -> {
-                        attempts[0]++;
-                        waiting.takeBytes(100_000);
-                        return 0;
-                    });
+            waiting.run(() -> {
+                attempts[0]++;
+                waiting.takeBytes(100_000);
+                return 0;
+            });
 
             assertEquals(2, attempts[0]);
         }
@@ -134,17 +113,12 @@ class QueryRoomTest {
     @Test
     void aLongQueryLetsAShortOneHaveItsTurn() {
         SampleBudget slow = room.ofRequest(0, () -> false);
-        boolean isServed =
-                slow.run(
-                        () -> {
-                            CompletableFuture<Boolean> rule =
-                                    CompletableFuture.supplyAsync(
-                                            () -> room.ofRule(0, () -> false).run(() -> true));
-                            Stream.generate(rule::isDone)
-                                    .takeWhile(isDone -> !isDone)
-                                    .forEach(again -> slow.checkTime());
-                            return rule.join();
-                        });
+        boolean isServed = slow.run(() -> {
+            CompletableFuture<Boolean> rule = CompletableFuture.supplyAsync(
+                    () -> room.ofRule(0, () -> false).run(() -> true));
+            Stream.generate(rule::isDone).takeWhile(isDone -> !isDone).forEach(again -> slow.checkTime());
+            return rule.join();
+        });
 
         assertTrue(isServed);
     }
@@ -153,25 +127,21 @@ class QueryRoomTest {
     void aQueryWaitsForTheMemoryThatItLackedAlthoughItHasReturnedIt() {
         SampleBudget other = room.ofRequest(0, () -> false);
         other.takeBytes(150_000);
-        try (SampleBudget waiting =
-                room.ofRequest(
-                        0,
-                        () -> {
-                            other.close();
-                            return false;
-                        })) {
+        try (SampleBudget waiting = room.ofRequest(0, () -> {
+            other.close();
+            return false;
+        })) {
             int[] attempts = {0};
-            waiting.run(
-                    () -> {
-                        assertTrue(++attempts[0] <= 2, "it begins again without waiting");
-                        // As a selection of series does.
-                        try {
-                            waiting.takeBytes(100_000);
-                        } finally {
-                            waiting.releaseBytes(100_000);
-                        }
-                        return 0;
-                    });
+            waiting.run(() -> {
+                assertTrue(++attempts[0] <= 2, "it begins again without waiting");
+                // As a selection of series does.
+                try {
+                    waiting.takeBytes(100_000);
+                } finally {
+                    waiting.releaseBytes(100_000);
+                }
+                return 0;
+            });
         }
     }
 
@@ -194,25 +164,20 @@ class QueryRoomTest {
 
     @Test
     void nestedParametersHoldNoColumnsBesideTheBudget() {
-        com.sun.management.ThreadMXBean threads =
-                (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         String query = "x";
         for (int depth = 0; depth < 40; depth++) {
             query = "quantile_over_time(scalar(" + query + "), x[1m])";
         }
         long before = threads.getCurrentThreadAllocatedBytes();
-        Engine innermost =
-                new Engine(
-                        (matchers, from, to, budget, reader) -> {
-                            long bytes = threads.getCurrentThreadAllocatedBytes() - before;
-                            assertTrue(bytes < 32_000_000, bytes + " bytes");
-                            throw QueryException.timeout("enough");
-                        });
+        Engine innermost = new Engine((matchers, from, to, budget, reader) -> {
+            long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+            assertTrue(bytes < 32_000_000, bytes + " bytes");
+            throw QueryException.timeout("enough");
+        });
         // A column of these steps has 1.6 MB.
         String whole = "max_over_time(" + query + "[200000s:1s])";
 
-        assertThrows(
-                QueryException.class,
-                () -> innermost.instant(whole, 0, new SampleBudget(1_000_000)));
+        assertThrows(QueryException.class, () -> innermost.instant(whole, 0, new SampleBudget(1_000_000)));
     }
 }

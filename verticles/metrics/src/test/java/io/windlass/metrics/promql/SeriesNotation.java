@@ -12,16 +12,13 @@ import java.util.regex.Pattern;
  * @param values one value for each step; nothing where there is none
  * @param histograms that values mark
  */
-record SeriesNotation(
-        Labels labels, List<Optional<Double>> values, List<HistogramNotation> histograms) {
+record SeriesNotation(Labels labels, List<Optional<Double>> values, List<HistogramNotation> histograms) {
 
     private static final double TOLERANCE = 1e-6;
-    private static final Pattern HISTOGRAM =
-            Pattern.compile("\\{\\{(.*?)}}(?:([-+])\\{\\{(.*?)}})?(?:x(\\d+))?");
+    private static final Pattern HISTOGRAM = Pattern.compile("\\{\\{(.*?)}}(?:([-+])\\{\\{(.*?)}})?(?:x(\\d+))?");
     private static final Pattern REPEATED =
-            Pattern.compile(
-                    "(_|stale|[-+]?[0-9.]+(?:[eE][-+]?\\d+)?|[-+]?[iI]nf|[nN]a[nN])"
-                            + "([-+][0-9.]+(?:[eE][-+]?\\d+)?)?x(\\d+)");
+            Pattern.compile("(_|stale|[-+]?[0-9.]+(?:[eE][-+]?\\d+)?|[-+]?[iI]nf|[nN]a[nN])"
+                    + "([-+][0-9.]+(?:[eE][-+]?\\d+)?)?x(\\d+)");
 
     static SeriesNotation parse(String line) {
         int end = endOfLabels(line);
@@ -42,30 +39,25 @@ record SeriesNotation(
      * {{...}}+{{...}}x3} for one to which another is added three times.
      */
     private static String withoutHistograms(String values, List<HistogramNotation> histograms) {
-        return HISTOGRAM
-                .matcher(values)
-                .replaceAll(
-                        found -> {
-                            HistogramNotation next = HistogramNotation.parse(found.group(1));
-                            int more =
-                                    found.group(4) == null ? 0 : Integer.parseInt(found.group(4));
-                            StringBuilder words = new StringBuilder();
-                            for (int i = 0; i <= more; i++) {
-                                words.append(" histogram").append(histograms.size()).append(' ');
-                                histograms.add(next);
-                                if (found.group(2) != null) {
-                                    next = plus(next, found.group(2), found.group(3));
-                                }
-                            }
-                            return words.toString();
-                        });
+        return HISTOGRAM.matcher(values).replaceAll(found -> {
+            HistogramNotation next = HistogramNotation.parse(found.group(1));
+            int more = found.group(4) == null ? 0 : Integer.parseInt(found.group(4));
+            StringBuilder words = new StringBuilder();
+            for (int i = 0; i <= more; i++) {
+                words.append(" histogram").append(histograms.size()).append(' ');
+                histograms.add(next);
+                if (found.group(2) != null) {
+                    next = plus(next, found.group(2), found.group(3));
+                }
+            }
+            return words.toString();
+        });
     }
 
     private static HistogramNotation plus(HistogramNotation one, String sign, String step) {
         Histogram added = HistogramNotation.parse(step).histogram();
         return new HistogramNotation(
-                one.histogram().plus(added, sign.equals("+") ? 1 : -1).orElseThrow(),
-                one.hasHint());
+                one.histogram().plus(added, sign.equals("+") ? 1 : -1).orElseThrow(), one.hasHint());
     }
 
     private static int endOfLabels(String line) {
@@ -77,9 +69,8 @@ record SeriesNotation(
                 return i + 1;
             }
             if (Character.isWhitespace(next) && !line.substring(0, i).contains("{")) {
-                boolean labelsFollow =
-                        line.substring(i).strip().startsWith("{")
-                                && !line.substring(i).strip().startsWith("{{");
+                boolean labelsFollow = line.substring(i).strip().startsWith("{")
+                        && !line.substring(i).strip().startsWith("{{");
                 if (!labelsFollow) {
                     return i;
                 }

@@ -53,9 +53,7 @@ final class TestFile {
     }
 
     private static boolean belongsToBlock(String text) {
-        return !text.isEmpty()
-                && !text.matches(
-                        "eval(_\\w+)?\\s+(instant|range).*|load(_with_nhcb)?\\s+\\w+|clear");
+        return !text.isEmpty() && !text.matches("eval(_\\w+)?\\s+(instant|range).*|load(_with_nhcb)?\\s+\\w+|clear");
     }
 
     private void command(String place, String line, List<String> block) {
@@ -98,8 +96,7 @@ final class TestFile {
     private void evaluate(String place, Evaluation evaluation) {
         Optional<String> flag = flagOfSeries.or(() -> FeatureFlags.ofQuery(evaluation.query()));
         Engine experimental = new Engine(source, true);
-        Optional<String> fault =
-                evaluation.run(flag.isPresent() ? experimental : new Engine(source));
+        Optional<String> fault = evaluation.run(flag.isPresent() ? experimental : new Engine(source));
         // For a query that both engines take, the time at which names are dropped is all they
         // differ in.
         if (flag.isEmpty() && fault.isPresent() && evaluation.run(experimental).isEmpty()) {

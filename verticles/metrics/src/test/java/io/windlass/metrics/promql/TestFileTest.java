@@ -10,8 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TestFileTest {
-    private static final String LOAD =
-            "load 1m;a{n='1'} 1 2;a{n='2'} 3 4;h {{count:1 z_bucket_w:0.5 buckets:[1]}};;";
+    private static final String LOAD = "load 1m;a{n='1'} 1 2;a{n='2'} 3 4;h {{count:1 z_bucket_w:0.5 buckets:[1]}};;";
 
     private static TestFile.Outcome run(String lines) {
         List<TestFile.Outcome> all = TestFile.run("file", List.of((LOAD + lines).split(";", -1)));
@@ -36,12 +35,10 @@ class TestFileTest {
                 "eval instant at 0 max(h) or min(h);expect info regex: max",
                 "eval instant at 0 sort(a);expect ordered;a{n='2'} 3;a{n='1'} 1",
                 "eval instant at 0 'x';expect string 'y'",
-                "eval instant at 1m a{n='1'}[2m];"
-                        + "expect range vector from 1m to 2m step 1m;a{n='1'} 1 2",
+                "eval instant at 1m a{n='1'}[2m];" + "expect range vector from 1m to 2m step 1m;a{n='1'} 1 2",
                 "eval range from 0 to 1m step 1m sum(a);{} 4 _",
                 "eval instant at 0 h;h {{count:1 buckets:[1]}}",
-                "eval instant at 0 h;h {{count:1 z_bucket_w:0.5 buckets:[1]"
-                        + " counter_reset_hint:gauge}}",
+                "eval instant at 0 h;h {{count:1 z_bucket_w:0.5 buckets:[1]" + " counter_reset_hint:gauge}}",
                 "eval instant at 0 h;h {{count:1 z_bucket_w:0.5 buckets:[1] colour:red}}",
                 "eval instant at 0 0 / 0;{} many",
                 "eval instant at 0 sum(a);expect luck;{} 4",
@@ -65,11 +62,11 @@ class TestFileTest {
                 "step();0 | promql-experimental-functions",
                 "rate(a[1m] anchored) | promql-extended-range-selectors",
                 "a + fill(0) a | promql-binop-fill-modifiers",
-                "label_join(-a{n='1'}, 'n', '', '__name__');{n='a'} -1"
-                        + " | promql-delayed-name-removal",
+                "label_join(-a{n='1'}, 'n', '', '__name__');{n='a'} -1" + " | promql-delayed-name-removal",
                 "sum(a offset step());{} 4 |"
             })
     void whatPrometheusHasBehindAFlagIsToldApart(String lines, String flag) {
-        assertEquals(Optional.ofNullable(flag), run("eval instant at 0 " + lines).flag());
+        assertEquals(
+                Optional.ofNullable(flag), run("eval instant at 0 " + lines).flag());
     }
 }

@@ -24,10 +24,10 @@ class ForwardQueueTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final int BYTES_MAX = 1 << 20;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    private final ForwardQueue queue =
-            new ForwardQueue(new MemoryPool("series", BYTES_MAX), () -> NOW);
+    private final ForwardQueue queue = new ForwardQueue(new MemoryPool("series", BYTES_MAX), () -> NOW);
     private final Random random = new Random(1);
     private SampleStore store;
 
@@ -54,9 +54,7 @@ class ForwardQueueTest {
     private List<ForwardQueue.Request> all() {
         queue.finish();
         List<ForwardQueue.Request> all = new ArrayList<>();
-        for (Optional<ForwardQueue.Request> next = queue.next();
-                next.isPresent();
-                next = queue.next()) {
+        for (Optional<ForwardQueue.Request> next = queue.next(); next.isPresent(); next = queue.next()) {
             all.add(next.get());
         }
         return all;
@@ -69,8 +67,10 @@ class ForwardQueueTest {
         }
 
         List<ForwardQueue.Request> all = all();
-        assertEquals(List.of(0, 1), all.stream().map(ForwardQueue.Request::tenant).toList());
-        assertEquals(List.of(5, 5), all.stream().map(ForwardQueue.Request::samples).toList());
+        assertEquals(
+                List.of(0, 1), all.stream().map(ForwardQueue.Request::tenant).toList());
+        assertEquals(
+                List.of(5, 5), all.stream().map(ForwardQueue.Request::samples).toList());
     }
 
     @Test

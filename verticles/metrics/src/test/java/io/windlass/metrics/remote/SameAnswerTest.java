@@ -47,9 +47,8 @@ class SameAnswerTest extends ThreeStores {
         batch.series(Labels.of(Labels.METRIC, "load", "host", "h" + host));
         for (long time = from; time < from + HOUR; time += 15_000) {
             long turn = time / 15_000;
-            batch.add(
-                    time,
-                    (double) List.of(turn % 1_000, turn * turn % 97, turn / 50 % 2).get(host));
+            batch.add(time, (double)
+                    List.of(turn % 1_000, turn * turn % 97, turn / 50 % 2).get(host));
             written.add(host + " " + time);
         }
         store.add(batch);
@@ -61,9 +60,7 @@ class SameAnswerTest extends ThreeStores {
         for (String query : QUERIES) {
             for (int age : AGES) {
                 long from = MIDNIGHT - age * DAY;
-                QueryResult result =
-                        engine.range(
-                                query, from, from + 3 * HOUR, 240_000, new SampleBudget(999_999));
+                QueryResult result = engine.range(query, from, from + 3 * HOUR, 240_000, new SampleBudget(999_999));
                 all.add(query + " at the age " + age + result.warnings());
                 for (Series series : result.series()) {
                     for (int i = 0; i < series.size(); i++) {
@@ -211,7 +208,8 @@ class SameAnswerTest extends ThreeStores {
         for (String name : NAMES) {
             for (int tenant : List.of(0, 5)) {
                 assertEquals(
-                        new Retention(7, 30, 365), nodes.get(name).stores.of(tenant).retention());
+                        new Retention(7, 30, 365),
+                        nodes.get(name).stores.of(tenant).retention());
             }
         }
     }

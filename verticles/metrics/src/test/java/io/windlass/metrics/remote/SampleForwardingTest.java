@@ -37,7 +37,8 @@ class SampleForwardingTest {
     private static final long NOW = 1_700_000_000_000L;
     private static final int PATIENCE_SECONDS = 60;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Vertx vertx = Vertx.vertx();
     private final BlockingQueue<Integer> answers = new LinkedBlockingQueue<>();
@@ -56,13 +57,12 @@ class SampleForwardingTest {
         server.createContext("/api/v1/write", this::take);
         server.start();
         String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/api/v1/write";
-        forwarding =
-                new SampleForwarding(
-                        vertx,
-                        new RemoteWriteTarget(url, "secret"),
-                        EgressSettings.of(new AddressPolicy(List.of(), false)),
-                        here.room().forwarding(),
-                        () -> NOW);
+        forwarding = new SampleForwarding(
+                vertx,
+                new RemoteWriteTarget(url, "secret"),
+                EgressSettings.of(new AddressPolicy(List.of(), false)),
+                here.room().forwarding(),
+                () -> NOW);
         forwarding.start(here);
     }
 

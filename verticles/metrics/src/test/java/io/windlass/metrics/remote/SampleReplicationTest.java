@@ -190,20 +190,13 @@ class SampleReplicationTest extends ThreeStores {
         add("a", 0, "x", now - HOUR);
         start("b");
         // A request without its cursor is what such a node sends, and all that it reads.
-        isLost =
-                message -> {
-                    boolean hasCursor =
-                            message.message()[0] == WANTED
-                                    && message.message().length > 1 + Place.BYTES;
-                    if (hasCursor) {
-                        sent.add(
-                                new Sent(
-                                        message.from(),
-                                        message.to(),
-                                        Arrays.copyOf(message.message(), 1 + Place.BYTES)));
-                    }
-                    return hasCursor;
-                };
+        isLost = message -> {
+            boolean hasCursor = message.message()[0] == WANTED && message.message().length > 1 + Place.BYTES;
+            if (hasCursor) {
+                sent.add(new Sent(message.from(), message.to(), Arrays.copyOf(message.message(), 1 + Place.BYTES)));
+            }
+            return hasCursor;
+        };
         pass(5);
 
         assertEquals(1, samples("b", 0).size());

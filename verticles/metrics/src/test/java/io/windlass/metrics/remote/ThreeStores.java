@@ -31,7 +31,8 @@ abstract class ThreeStores {
     static final List<String> NAMES = List.of("a", "b", "c");
     static final List<Matcher> ALL = List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     final Map<String, Node> nodes = new TreeMap<>();
     final List<SampleStores> killed = new ArrayList<>();
@@ -51,16 +52,10 @@ abstract class ThreeStores {
 
         Node(String name) throws IOException {
             Path own = directory.resolve(name);
-            List<String> others = NAMES.stream().filter(one -> !one.equals(name)).toList();
-            holding =
-                    new SampleHolding(
-                            new ClusterPeers(
-                                    name,
-                                    others,
-                                    number -> ReplicaLink.NONE,
-                                    Optional::empty,
-                                    () -> placed),
-                            own);
+            List<String> others =
+                    NAMES.stream().filter(one -> !one.equals(name)).toList();
+            holding = new SampleHolding(
+                    new ClusterPeers(name, others, number -> ReplicaLink.NONE, Optional::empty, () -> placed), own);
             stores = new SampleStores(own, 100, () -> now);
             copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
             copies.begin();
@@ -144,10 +139,7 @@ abstract class ThreeStores {
     Map<Labels, String> samples(String name, int tenant) throws IOException {
         Map<Labels, String> all = new TreeMap<>();
         for (Series series :
-                nodes.get(name)
-                        .stores
-                        .of(tenant)
-                        .select(ALL, 0, Long.MAX_VALUE, new SampleBudget(1_000_000))) {
+                nodes.get(name).stores.of(tenant).select(ALL, 0, Long.MAX_VALUE, new SampleBudget(1_000_000))) {
             StringBuilder text = new StringBuilder();
             for (int i = 0; i < series.size(); i++) {
                 text.append(series.time(i)).append('=').append(series.value(i)).append(' ');

@@ -20,12 +20,8 @@ final class NameServer {
     static int start(Vertx vertx) {
         int port = FreePort.next();
         DatagramSocket udp = vertx.createDatagramSocket();
-        udp.handler(
-                asked ->
-                        udp.send(
-                                answer(asked.data(), UDP_BYTES),
-                                asked.sender().port(),
-                                "127.0.0.1"));
+        udp.handler(asked ->
+                udp.send(answer(asked.data(), UDP_BYTES), asked.sender().port(), "127.0.0.1"));
         udp.listen(port, "127.0.0.1").await();
         vertx.createNetServer()
                 .connectHandler(socket -> socket.handler(asked -> socket.write(framed(asked))))
@@ -67,7 +63,7 @@ final class NameServer {
             case "host.test. 2" -> List.of(host(Buffer.buffer()));
             case "service.test. 33" -> List.of(service(9_100));
             case "many.test. 33" ->
-                    IntStream.rangeClosed(1, MANY).mapToObj(NameServer::service).toList();
+                IntStream.rangeClosed(1, MANY).mapToObj(NameServer::service).toList();
             default -> List.of();
         };
     }

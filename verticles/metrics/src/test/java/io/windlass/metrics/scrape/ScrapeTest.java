@@ -24,12 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ScrapeTest {
     private static final long NOW = 1_700_000_000_000L;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    private final Scrape scrape =
-            new Scrape(
-                    Jobs.target("{targets: ['a:1']}"),
-                    new MetricMetadata(SampleRoom.unlimited().metadata()));
+    private final Scrape scrape = new Scrape(
+            Jobs.target("{targets: ['a:1']}"),
+            new MetricMetadata(SampleRoom.unlimited().metadata()));
     private SampleStore store;
 
     @BeforeEach
@@ -43,8 +43,7 @@ class ScrapeTest {
     }
 
     private void page(int second, String text) throws IOException {
-        scrape.succeeded(
-                store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5, Arrival.uncounted());
+        scrape.succeeded(store, new Scrape.Page(text, ""), NOW + second * 1_000L, 5, Arrival.uncounted());
     }
 
     /** The values of a series; {@code stale} where it has ended. */
@@ -91,9 +90,7 @@ class ScrapeTest {
     void theLabelsOfTheTargetWin() throws IOException {
         page(0, "a{job=\"other\",code=\"x\"} 1\n");
 
-        assertEquals(
-                List.of("1.0"),
-                values("a{job=\"shop\",exported_job=\"other\",code=\"x\",instance=\"a:1\"}"));
+        assertEquals(List.of("1.0"), values("a{job=\"shop\",exported_job=\"other\",code=\"x\",instance=\"a:1\"}"));
     }
 
     private void change(String members) {
@@ -102,9 +99,7 @@ class ScrapeTest {
 
     @Test
     void boundsAndQuantilesAreWrittenAsOpenMetricsDoes() throws IOException {
-        page(
-                0,
-                """
+        page(0, """
                 other{le="1"} 1
                 # TYPE h histogram
                 h_bucket{le="0"} 1
@@ -129,8 +124,7 @@ class ScrapeTest {
     @Test
     void changedRulesEndOnlyTheSeriesThatTheyChange() throws IOException {
         page(0, "a 1\nb 1\nc 1\n");
-        change(
-                """
+        change("""
                 metric_relabel_configs:
                   - {source_labels: [__name__], regex: b, action: drop}
                   - {source_labels: [__name__], regex: c, target_label: __name__, replacement: d}

@@ -31,8 +31,7 @@ class ScrapesTest {
     private static final int PROBES = 100;
 
     /** Sends every discovered target to the exporter of the test. */
-    private static final String PROBING =
-            """
+    private static final String PROBING = """
             relabel_configs:
               - {source_labels: [__address__], target_label: instance}
               - {regex: '__meta_(.*)', action: labelmap}
@@ -41,7 +40,10 @@ class ScrapesTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final List<HttpServerRequest> held = new ArrayList<>();
-    @TempDir private Path directory;
+
+    @TempDir
+    private Path directory;
+
     private SampleStores stores;
     private Scrapes scrapes;
     private String exporter;
@@ -54,20 +56,18 @@ class ScrapesTest {
         exporter = "127.0.0.1:" + server.listen(0, "127.0.0.1").await().actualPort();
         Context context = vertx.getOrCreateContext();
         AddressPolicy policy = new AddressPolicy(List.of(), false);
-        DnsClientOptions names =
-                new DnsClientOptions().setHost("127.0.0.1").setPort(NameServer.start(vertx));
+        DnsClientOptions names = new DnsClientOptions().setHost("127.0.0.1").setPort(NameServer.start(vertx));
         Path search = Files.writeString(directory.resolve("resolv.conf"), "search lan test\n");
-        scrapes =
-                new Scrapes(
-                        new Scraper.Surroundings(
-                                vertx,
-                                context,
-                                vertx.createSharedWorkerExecutor("scrapes", 2),
-                                stores,
-                                new MetricMetadata(stores.room().metadata()),
-                                System::currentTimeMillis),
-                        new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
-                        new DnsDiscovery(vertx, policy, names, search));
+        scrapes = new Scrapes(
+                new Scraper.Surroundings(
+                        vertx,
+                        context,
+                        vertx.createSharedWorkerExecutor("scrapes", 2),
+                        stores,
+                        new MetricMetadata(stores.room().metadata()),
+                        System::currentTimeMillis),
+                new ScrapeClient(vertx, context, EgressSettings.of(policy), false),
+                new DnsDiscovery(vertx, policy, names, search));
     }
 
     @AfterEach
@@ -89,8 +89,7 @@ class ScrapesTest {
             // No probe is answered until all of them are under way.
             held.add(request);
             request.connection().closeHandler(closed -> held.remove(request));
-            if (held.size() >= PROBES
-                    && "10".equals(request.getHeader("X-Prometheus-Scrape-Timeout-Seconds"))) {
+            if (held.size() >= PROBES && "10".equals(request.getHeader("X-Prometheus-Scrape-Timeout-Seconds"))) {
                 held.forEach(one -> one.response().end("probe_success 1\n"));
                 held.clear();
             }
@@ -107,11 +106,8 @@ class ScrapesTest {
     }
 
     private void await(int tenant, Function<Scraper, String> shown, List<String> expected) {
-        Await.untilAsserted(
-                () ->
-                        assertEquals(
-                                expected,
-                                pool(tenant).active().stream().map(shown).sorted().toList()));
+        Await.untilAsserted(() -> assertEquals(
+                expected, pool(tenant).active().stream().map(shown).sorted().toList()));
     }
 
     private static Function<Scraper, String> label(String name) {
@@ -120,7 +116,8 @@ class ScrapesTest {
 
     @Test
     void allProbesOfOneExporterRunSideBySide() {
-        List<String> probes = IntStream.range(0, PROBES).mapToObj(i -> "switch" + i).toList();
+        List<String> probes =
+                IntStream.range(0, PROBES).mapToObj(i -> "switch" + i).toList();
 
         follow(0, "targets: " + probes + "\nmetrics_path: /probe\ninterval_seconds: 1\n" + PROBING);
 
@@ -140,7 +137,9 @@ class ScrapesTest {
 
         Scraper scraper = pool(0).active().get(0);
 
-        assertEquals("", Await.until(scraper::state, state -> state.startMillis() > 0).error());
+        assertEquals(
+                "",
+                Await.until(scraper::state, state -> state.startMillis() > 0).error());
     }
 
     @Test
@@ -173,23 +172,22 @@ class ScrapesTest {
         Files.writeString(first, "- targets: [hush");
         Files.writeString(directory.resolve("b.yml"), "- targets: [b]");
         await(0, label("instance"), List.of("a", "b"));
-        String error = Await.until(() -> pool(0).errors(), all -> !all.isEmpty()).get(0);
+        String error =
+                Await.until(() -> pool(0).errors(), all -> !all.isEmpty()).get(0);
         assertTrue(error.startsWith(first + ": ") && !error.contains("hush"), error);
 
         Files.delete(first);
         await(0, label("instance"), List.of("b"));
         follow(2, job.formatted(directory) + PROBING);
-        assertTrue(
-                Await.until(() -> pool(2).errors(), all -> !all.isEmpty())
-                        .get(0)
-                        .endsWith(Scrapes.NO_FILES));
+        assertTrue(Await.until(() -> pool(2).errors(), all -> !all.isEmpty())
+                .get(0)
+                .endsWith(Scrapes.NO_FILES));
         assertEquals(List.of(), pool(2).active());
     }
 
     @Test
     void namesGiveTargetsOfEachType() {
-        String names =
-                """
+        String names = """
                 dns_sd_configs:
                   - names: [service]
                   - {names: [host.test, absent.test], type: A, port: 1}
@@ -199,10 +197,7 @@ class ScrapesTest {
                 """;
         follow(0, names + PROBING);
 
-        await(
-                0,
-                label("instance"),
-                List.of("127.0.0.1:1", "[::1]:2", "a.test:3", "a.test:4", "a.test:9100"));
+        await(0, label("instance"), List.of("127.0.0.1:1", "[::1]:2", "a.test:3", "a.test:4", "a.test:9100"));
         await(0, label("dns_srv_record_target"), List.of("", "", "", "", "a.test."));
         Await.until(() -> pool(0).errors().equals(List.of("absent.test: no records")));
     }

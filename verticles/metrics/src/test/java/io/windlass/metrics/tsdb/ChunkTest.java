@@ -56,9 +56,11 @@ class ChunkTest {
         Chunk.read(bits.toBytes(), Chunk.Head.read(bits.toBytes(), 0), back);
 
         assertEquals(
-                List.of(1.0, 1.0, 240.0), IntStream.range(0, 3).mapToObj(back::count).toList());
+                List.of(1.0, 1.0, 240.0),
+                IntStream.range(0, 3).mapToObj(back::count).toList());
         assertEquals(
-                List.of(3.0, 7.0, 0.1 + 0.2), IntStream.range(0, 3).mapToObj(back::sum).toList());
+                List.of(3.0, 7.0, 0.1 + 0.2),
+                IntStream.range(0, 3).mapToObj(back::sum).toList());
     }
 
     private static void assertComesBack(Random random, DoubleSupplier values) {
@@ -82,9 +84,7 @@ class ChunkTest {
         assertEquals(samples.time(count - 1), head.last());
         for (int i = 0; i < count; i++) {
             assertEquals(samples.time(i), back.time(i));
-            assertEquals(
-                    Double.doubleToRawLongBits(samples.value(i)),
-                    Double.doubleToRawLongBits(back.value(i)));
+            assertEquals(Double.doubleToRawLongBits(samples.value(i)), Double.doubleToRawLongBits(back.value(i)));
         }
     }
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedBlockTest {
     private static final long DAY = BlockName.DAY_MILLIS;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = 20_000 * DAY + DAY / 2;
     private Path yesterday;
@@ -63,8 +64,7 @@ class DamagedBlockTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, -8, -12, -16, -20})
-    void aBlockWithADamagedFrameIsSetAsideAndCountedUntilItIsDeleted(int offset)
-            throws IOException {
+    void aBlockWithADamagedFrameIsSetAsideAndCountedUntilItIsDeleted(int offset) throws IOException {
         flip(offset);
         open().close();
 

@@ -20,7 +20,8 @@ class HistogramPartsTest {
     private static final long END = 20_000 * DAY;
     private static final Labels SECONDS = Labels.of(Labels.METRIC, "seconds", "host", "a");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = END;
 

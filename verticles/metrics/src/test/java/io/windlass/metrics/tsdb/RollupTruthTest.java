@@ -38,7 +38,8 @@ class RollupTruthTest {
     private static final int SCRAPES = 5_760;
     private static final double STALE = Double.longBitsToDouble(Series.STALE);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = START + DAY;
     private SampleStore raw;
@@ -81,8 +82,7 @@ class RollupTruthTest {
     }
 
     private static QueryResult range(SampleStore store, String query, long step) {
-        return new Engine(store)
-                .range(query, START + HOUR, START + DAY, step, new SampleBudget(1_000_000));
+        return new Engine(store).range(query, START + HOUR, START + DAY, step, new SampleBudget(1_000_000));
     }
 
     private static NavigableMap<Long, Double> graph(SampleStore store, String query, long step) {
@@ -99,13 +99,11 @@ class RollupTruthTest {
         Map<Long, Double> found = graph(thin, query, step);
         Map<Long, Double> truth = graph(raw, query, step);
         assertEquals(truth.keySet(), found.keySet(), query);
-        truth.forEach(
-                (time, value) ->
-                        assertEquals(
-                                value,
-                                found.get(time),
-                                Double.isFinite(value) ? error * Math.abs(value) + 1e-9 : 0,
-                                query + " at " + (time - START)));
+        truth.forEach((time, value) -> assertEquals(
+                value,
+                found.get(time),
+                Double.isFinite(value) ? error * Math.abs(value) + 1e-9 : 0,
+                query + " at " + (time - START)));
     }
 
     /** A series with restarts, short and long gaps, stale markers and NaN, as {@code name} says. */
@@ -161,8 +159,7 @@ class RollupTruthTest {
                     .forEach((time, increase) -> assertEquals(increase, sent.get(time), 600));
             assertSame("quantile_over_time(0.5, thread_count[1h])", HOUR, 0.2);
             Map<Long, Double> rates = graph(thin, "rate(sent[3m])", MINUTE);
-            graph(raw, "rate(sent[3m])", MINUTE)
-                    .forEach((time, rate) -> assertEquals(rate, rates.get(time), 1e-6));
+            graph(raw, "rate(sent[3m])", MINUTE).forEach((time, rate) -> assertEquals(rate, rates.get(time), 1e-6));
         }
     }
 
@@ -207,7 +204,8 @@ class RollupTruthTest {
         age(60);
 
         long end = START + 330 * MINUTE;
-        Series found = new Engine(thin).instant("load[3h]", end, budget()).series().get(0);
+        Series found =
+                new Engine(thin).instant("load[3h]", end, budget()).series().get(0);
 
         for (int i = 0; i < found.size(); i++) {
             assertEquals(sent.get(found.time(i)), found.value(i));
@@ -245,13 +243,14 @@ class RollupTruthTest {
     }
 
     /** Replaces the raw block by the rollup that 14b101a8 made of it. */
-    private void release(Resolution resolution, List<NavigableMap<Long, Double>> series)
-            throws IOException {
+    private void release(Resolution resolution, List<NavigableMap<Long, Double>> series) throws IOException {
         thin.seal();
         thin.close();
         Path place = directory.resolve("thin");
         try (Stream<Path> files = Files.list(place)) {
-            Files.delete(files.filter(one -> one.toString().endsWith(".raw")).findAny().get());
+            Files.delete(files.filter(one -> one.toString().endsWith(".raw"))
+                    .findAny()
+                    .get());
         }
         BlockName name = new BlockName(BlockName.dayOf(START), 1, 1, resolution);
         try (BlockWriter writer = new BlockWriter(place.resolve(name.toString()))) {
@@ -274,8 +273,12 @@ class RollupTruthTest {
         }
         Map<Long, Double> peaks = new TreeMap<>();
         Stream.of(
-                        interval.entrySet().stream().min(Map.Entry.comparingByValue()).get(),
-                        interval.entrySet().stream().max(Map.Entry.comparingByValue()).get())
+                        interval.entrySet().stream()
+                                .min(Map.Entry.comparingByValue())
+                                .get(),
+                        interval.entrySet().stream()
+                                .max(Map.Entry.comparingByValue())
+                                .get())
                 .filter(peak -> !peak.getValue().equals(interval.lastEntry().getValue()))
                 .forEach(peak -> peaks.put(peak.getKey(), peak.getValue()));
         peaks.forEach((time, value) -> into.add(time, value, 0, 0));
@@ -290,13 +293,11 @@ class RollupTruthTest {
     @ParameterizedTest
     @EnumSource(names = {"MINUTE", "HOUR"})
     void rollupsOfTheLastReleaseInventNothing(Resolution resolution) throws IOException {
-        Map<String, NavigableMap<Long, Double>> all =
-                new TreeMap<>(
-                        Map.of(
-                                "up", scraped(i -> i == 2_407 || i == 3_119 ? 0 : 1),
-                                "memory", scraped(i -> i % 240 == 12 ? 900 : 100),
-                                "requests", scraped(i -> 150.0 * i),
-                                "gaps", scraped(i -> 5)));
+        Map<String, NavigableMap<Long, Double>> all = new TreeMap<>(Map.of(
+                "up", scraped(i -> i == 2_407 || i == 3_119 ? 0 : 1),
+                "memory", scraped(i -> i % 240 == 12 ? 900 : 100),
+                "requests", scraped(i -> 150.0 * i),
+                "gaps", scraped(i -> 5)));
         all.get("gaps").subMap(START + 190 * MINUTE, START + 230 * MINUTE).clear();
         all.get("gaps").subMap(START + 400 * MINUTE, START + 490 * MINUTE).clear();
         all.forEach(this::add);

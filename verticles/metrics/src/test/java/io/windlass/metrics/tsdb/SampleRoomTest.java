@@ -30,7 +30,8 @@ class SampleRoomTest {
     private static final long DAY = 24 * HOUR;
     private static final double STALE = Double.longBitsToDouble(Series.STALE);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = 20_000 * DAY + DAY / 2;
     private boolean hasDiskRoom = true;
@@ -43,9 +44,7 @@ class SampleRoomTest {
             close();
         }
         pool = new MemoryPool("series", bytes, tenant -> tenant == 7 ? 25 : 100);
-        stores =
-                new SampleStores(
-                        directory, seriesMax, () -> now, new SampleRoom(pool, () -> hasDiskRoom));
+        stores = new SampleStores(directory, seriesMax, () -> now, new SampleRoom(pool, () -> hasDiskRoom));
         return stores.of(1);
     }
 
@@ -128,7 +127,8 @@ class SampleRoomTest {
         SampleStore store = open(500, 2_000_000);
         for (int hour = 0; hour < 20; hour++) {
             now += HOUR;
-            assertEquals(500, add(store, 500 * hour, 500 * hour + 500, now, hour).stored());
+            assertEquals(
+                    500, add(store, 500 * hour, 500 * hour + 500, now, hour).stored());
         }
         store = open(500, 2_000_000);
         assertEquals(500, store.cardinality().series());
@@ -191,8 +191,8 @@ class SampleRoomTest {
         add(store, 0, 5, now, 1);
         hasDiskRoom = false;
 
-        assertTrue(
-                assertThrows(NoRoomException.class, () -> add(store, 0, 5, ++now, 1)).isOfDisk());
+        assertTrue(assertThrows(NoRoomException.class, () -> add(store, 0, 5, ++now, 1))
+                .isOfDisk());
         assertTrue(stores.room().refusal().orElseThrow().contains("disk"));
         SampleBatch own = store.ownBatch();
         own.series(pod(9));
@@ -212,15 +212,11 @@ class SampleRoomTest {
         Path obstacle = Files.createDirectories(directory.resolve("1/20000-1-1.raw.draft/full"));
         Random random = new Random(3);
         int[] stored = {0};
-        NoRoomException refusal =
-                assertThrows(
-                        NoRoomException.class,
-                        () -> {
-                            for (int round = 0; round < 1_000; round++) {
-                                stored[0] +=
-                                        add(store, 0, 100, ++now, random.nextDouble()).stored();
-                            }
-                        });
+        NoRoomException refusal = assertThrows(NoRoomException.class, () -> {
+            for (int round = 0; round < 1_000; round++) {
+                stored[0] += add(store, 0, 100, ++now, random.nextDouble()).stored();
+            }
+        });
         assertEquals(Optional.of(refusal.getMessage()), stores.room().refusal());
 
         Files.delete(obstacle);
@@ -245,11 +241,10 @@ class SampleRoomTest {
         add(store, 1, 2, now, 0);
         store.delete(Selectors.parse("{pod='p1'}"), 0, now);
 
-        Series total =
-                new Engine(store)
-                        .instant("sum_over_time(load[1d])", now, new SampleBudget(200_000))
-                        .series()
-                        .get(0);
+        Series total = new Engine(store)
+                .instant("sum_over_time(load[1d])", now, new SampleBudget(200_000))
+                .series()
+                .get(0);
         assertEquals(sum, total.value(0), 1e-6);
         assertEquals(0, store.damagedBlocks());
         SampleBatch copied = store.batch();
@@ -264,7 +259,8 @@ class SampleRoomTest {
         try (Arrival first = stores.room().arrival(1);
                 Arrival second = stores.room().arrival(2)) {
             first.take(400_000);
-            assertFalse(assertThrows(NoRoomException.class, () -> second.take(100_000)).isOfDisk());
+            assertFalse(assertThrows(NoRoomException.class, () -> second.take(100_000))
+                    .isOfDisk());
             assertThrows(WireException.class, () -> second.take(500_000));
         }
     }

@@ -29,10 +29,10 @@ class SampleStoreTest {
     private static final long START = 1_700_000_000_000L;
     private static final long HOUR = 3_600_000;
     private static final long DAY = 24 * HOUR;
-    private static final List<Matcher> ALL =
-            List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
+    private static final List<Matcher> ALL = List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = START;
     private SampleStore store;
@@ -116,9 +116,7 @@ class SampleStoreTest {
                 long from = now - random.nextInt((int) DAY);
                 Matcher host = Matcher.of("host", Matcher.Kind.EQUAL, labels.get("host"));
                 store.delete(List.of(host), from, from + HOUR);
-                model.getOrDefault(labels, Map.of())
-                        .keySet()
-                        .removeIf(time -> time >= from && time <= from + HOUR);
+                model.getOrDefault(labels, Map.of()).keySet().removeIf(time -> time >= from && time <= from + HOUR);
             }
             default -> {
                 Labels labels = series(random.nextInt(5));
@@ -133,17 +131,15 @@ class SampleStoreTest {
         }
     }
 
-    private static Map<Labels, Map<Long, Double>> within(
-            Map<Labels, Map<Long, Double>> all, long from, long to) {
+    private static Map<Labels, Map<Long, Double>> within(Map<Labels, Map<Long, Double>> all, long from, long to) {
         Map<Labels, Map<Long, Double>> some = new HashMap<>();
-        all.forEach(
-                (labels, samples) -> {
-                    Map<Long, Double> found = new TreeMap<>(samples);
-                    found.keySet().removeIf(time -> time < from || time > to);
-                    if (!found.isEmpty()) {
-                        some.put(labels, found);
-                    }
-                });
+        all.forEach((labels, samples) -> {
+            Map<Long, Double> found = new TreeMap<>(samples);
+            found.keySet().removeIf(time -> time < from || time > to);
+            if (!found.isEmpty()) {
+                some.put(labels, found);
+            }
+        });
         return some;
     }
 
@@ -234,8 +230,7 @@ class SampleStoreTest {
         for (int i = 0; i < 100; i++) {
             add(series(1), now + i, i);
         }
-        assertThrows(
-                QueryException.class, () -> store.select(ALL, 0, now + HOUR, new SampleBudget(99)));
+        assertThrows(QueryException.class, () -> store.select(ALL, 0, now + HOUR, new SampleBudget(99)));
     }
 
     @Test
@@ -260,7 +255,9 @@ class SampleStoreTest {
         add(series(1), now + 1, 2);
         store.write();
         try (Stream<Path> files = Files.list(directory)) {
-            Path log = files.filter(file -> file.toString().endsWith(".head")).findFirst().get();
+            Path log = files.filter(file -> file.toString().endsWith(".head"))
+                    .findFirst()
+                    .get();
             byte[] bytes = Files.readAllBytes(log);
             bytes[bytes.length - 3] ^= 1;
             Files.write(log, bytes);
@@ -277,9 +274,7 @@ class SampleStoreTest {
         SampleBudget late = new SampleBudget(1_000, () -> true);
 
         for (String selector : List.of("{host=~'x.*'}", "load{host=~'x.*'}")) {
-            assertThrows(
-                    QueryException.class,
-                    () -> store.select(Selectors.parse(selector), 0, now, late));
+            assertThrows(QueryException.class, () -> store.select(Selectors.parse(selector), 0, now, late));
         }
     }
 }

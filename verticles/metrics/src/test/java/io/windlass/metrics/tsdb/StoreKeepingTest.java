@@ -28,16 +28,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreKeepingTest {
     private static final long DAY = BlockName.DAY_MILLIS;
-    private static final List<Matcher> ALL =
-            List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
+    private static final List<Matcher> ALL = List.of(Matcher.of(Labels.METRIC, Matcher.Kind.NOT_EQUAL, ""));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private long now = 20_000 * DAY + DAY / 2;
 
     private SampleStore open(int seriesMax) throws IOException {
-        return new SampleStore(
-                directory, seriesMax, () -> now, SampleRoom.unlimited(), 0, Retention.RELEASED);
+        return new SampleStore(directory, seriesMax, () -> now, SampleRoom.unlimited(), 0, Retention.RELEASED);
     }
 
     private static Labels series(String host) {
@@ -148,8 +147,7 @@ class StoreKeepingTest {
         }
         samples.add(50, Double.longBitsToDouble(Series.STALE));
 
-        SampleList kept =
-                new Downsampling(60_000).of(samples, new SampleList(0), Downsampling.Kind.OTHER);
+        SampleList kept = new Downsampling(60_000).of(samples, new SampleList(0), Downsampling.Kind.OTHER);
 
         assertTrue(kept.size() < 30);
         assertTrue(IntStream.range(0, kept.size()).anyMatch(i -> kept.value(i) == -1));
@@ -175,15 +173,14 @@ class StoreKeepingTest {
     void averagesAndPeaksAreTheSameWhenOnlyHoursAreLeft() throws IOException {
         long end = (BlockName.dayOf(now) + 1) * DAY;
         now = end;
-        List<String> queries =
-                List.of(
-                        "avg_over_time(load[1d])",
-                        "sum_over_time(load[1d])",
-                        "count_over_time(load[1d])",
-                        "max_over_time(load[1d])",
-                        "min_over_time(load[1d])",
-                        "avg_over_time(load[1h])",
-                        "count_over_time(load[3h])");
+        List<String> queries = List.of(
+                "avg_over_time(load[1d])",
+                "sum_over_time(load[1d])",
+                "count_over_time(load[1d])",
+                "max_over_time(load[1d])",
+                "min_over_time(load[1d])",
+                "avg_over_time(load[1h])",
+                "count_over_time(load[3h])");
         try (SampleStore store = open(9)) {
             SampleBatch batch = store.batch();
             batch.series(series("a"));
@@ -192,7 +189,8 @@ class StoreKeepingTest {
             }
             store.add(batch);
             store.seal();
-            List<Double> before = queries.stream().map(query -> ask(store, query, end)).toList();
+            List<Double> before =
+                    queries.stream().map(query -> ask(store, query, end)).toList();
 
             for (int days : new int[] {10, 40}) {
                 now = end + days * DAY;
@@ -292,16 +290,12 @@ class StoreKeepingTest {
             store.seal();
             Engine engine = new Engine(store);
 
-            assertEquals(1, engine.instant("load", now, new SampleBudget(30)).series().size());
+            assertEquals(
+                    1,
+                    engine.instant("load", now, new SampleBudget(30)).series().size());
             assertThrows(
                     QueryException.class,
-                    () ->
-                            engine.range(
-                                    "rate(load[1m])",
-                                    now,
-                                    now + 10_000,
-                                    1,
-                                    new SampleBudget(1_000)));
+                    () -> engine.range("rate(load[1m])", now, now + 10_000, 1, new SampleBudget(1_000)));
         }
     }
 
@@ -319,12 +313,10 @@ class StoreKeepingTest {
 
     @Test
     void aQueryPaysForTheLabelsThatItBuilds() throws IOException {
-        String query =
-                "label_join(".repeat(40) + "load" + ", 'host', '', 'host', 'host')".repeat(40);
+        String query = "label_join(".repeat(40) + "load" + ", 'host', '', 'host', 'host')".repeat(40);
         try (SampleStore store = open(9)) {
             add(store, "a", now);
-            QueryException refusal =
-                    assertThrows(QueryException.class, () -> ask(store, query, now));
+            QueryException refusal = assertThrows(QueryException.class, () -> ask(store, query, now));
             assertEquals(QueryException.Kind.EXECUTION, refusal.kind());
         }
     }
@@ -334,13 +326,11 @@ class StoreKeepingTest {
         try (SampleStore store = open(9)) {
             add(store, "a", now);
             AtomicBoolean isDone = new AtomicBoolean();
-            CompletableFuture<Void> reader =
-                    CompletableFuture.runAsync(
-                            () -> {
-                                do {
-                                    assertEquals(1, ask(store, "load", now));
-                                } while (!isDone.get());
-                            });
+            CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
+                do {
+                    assertEquals(1, ask(store, "load", now));
+                } while (!isDone.get());
+            });
             try {
                 for (int i = 0; i < 30; i++) {
                     store.delete(ALL, now + 1, now + 2);

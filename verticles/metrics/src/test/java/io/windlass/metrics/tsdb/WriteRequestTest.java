@@ -16,7 +16,8 @@ class WriteRequestTest {
     /** The value 0 at the time 1. */
     private static final byte[] SAMPLE = {0x12, 2, 0x10, 1};
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aMalformedSeriesIsRefusedAndCountedAndItsNeighboursAreStored() throws IOException {
@@ -28,15 +29,9 @@ class WriteRequestTest {
         SampleRoom room = new SampleRoom(new MemoryPool("series", 64 << 20), () -> true);
 
         try (SampleStore store = new SampleStore(directory, 10, () -> 1, room, 0)) {
-            WireException refusal =
-                    assertThrows(
-                            WireException.class,
-                            () ->
-                                    WriteRequest.store(
-                                            message.toByteArray(),
-                                            store.batch(),
-                                            none -> {},
-                                            store::add));
+            WireException refusal = assertThrows(
+                    WireException.class,
+                    () -> WriteRequest.store(message.toByteArray(), store.batch(), none -> {}, store::add));
 
             assertTrue(refusal.getMessage().contains("twice"), refusal.getMessage());
             assertEquals(2, store.samplesInMemory());

@@ -26,12 +26,7 @@ final class NodeParts {
             for (int i = 0; i < own.size(); i++) {
                 declared.put(own.get(i), "part " + i + " of " + feature.name());
             }
-            Stream.<List<?>>of(
-                            List.of(feature),
-                            own,
-                            feature.endpoints(),
-                            feature.pages(),
-                            feature.respCommands())
+            Stream.<List<?>>of(List.of(feature), own, feature.endpoints(), feature.pages(), feature.respCommands())
                     .flatMap(List::stream)
                     .forEach(part -> byName.put(name(part).orElseThrow(), part));
         }
@@ -44,11 +39,10 @@ final class NodeParts {
         }
         if (value instanceof Endpoint<?> endpoint) {
             // Raw values are relayed by position.
-            return Optional.of(
-                    "endpoint "
-                            + endpoint.number()
-                            + " "
-                            + endpoint.fields().stream().map(Field::name).toList().hashCode());
+            return Optional.of("endpoint "
+                    + endpoint.number()
+                    + " "
+                    + endpoint.fields().stream().map(Field::name).toList().hashCode());
         }
         if (value instanceof Page<?> page) {
             return Optional.of(page.method() + " " + page.path());

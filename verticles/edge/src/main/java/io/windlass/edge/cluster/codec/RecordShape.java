@@ -12,13 +12,12 @@ import java.util.stream.Stream;
 /** The components of a record class of this server, by reflection. Immutable. */
 final class RecordShape {
     private static final String OWN = "io.windlass.";
-    private static final ClassValue<RecordShape> ALL =
-            new ClassValue<>() {
-                @Override
-                protected RecordShape computeValue(Class<?> type) {
-                    return new RecordShape(type);
-                }
-            };
+    private static final ClassValue<RecordShape> ALL = new ClassValue<>() {
+        @Override
+        protected RecordShape computeValue(Class<?> type) {
+            return new RecordShape(type);
+        }
+    };
 
     private final Method[] accessors;
     private final Constructor<?> constructor;
@@ -26,19 +25,14 @@ final class RecordShape {
 
     private RecordShape(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
-        this.accessors =
-                Stream.of(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
-        this.fingerprint =
-                Stream.of(components)
-                        .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
-                        .toList()
-                        .hashCode();
+        this.accessors = Stream.of(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
+        this.fingerprint = Stream.of(components)
+                .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
+                .toList()
+                .hashCode();
         try {
-            this.constructor =
-                    type.getDeclaredConstructor(
-                            Stream.of(components)
-                                    .map(RecordComponent::getType)
-                                    .toArray(Class<?>[]::new));
+            this.constructor = type.getDeclaredConstructor(
+                    Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
         } catch (NoSuchMethodException impossible) {
             throw new IllegalStateException(impossible);
         }

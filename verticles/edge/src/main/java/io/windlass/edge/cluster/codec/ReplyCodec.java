@@ -42,8 +42,7 @@ public final class ReplyCodec {
         for (Rejection rejection : known) {
             Rejection other = rejections.put(rejection.number(), rejection);
             Invariant.hold(
-                    other == null || other.equals(rejection),
-                    "two refusals have the number " + rejection.number());
+                    other == null || other.equals(rejection), "two refusals have the number " + rejection.number());
         }
         for (Answer.Success success : Answer.Success.values()) {
             successes.put(success.status(), success);

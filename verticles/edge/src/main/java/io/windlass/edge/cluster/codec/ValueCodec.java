@@ -38,76 +38,53 @@ public final class ValueCodec {
     static final int PART = 1;
 
     /** The first match counts. The kind of a value is 2 plus the index; new ones are appended. */
-    static final List<Kind<?>> KINDS =
-            List.of(
-                    new Kind<>(
-                            String.class,
-                            (out, text) -> out.documents.words(text),
-                            in -> RecordedDocument.words(in.source)),
-                    new Kind<>(
-                            Long.class,
-                            (out, number) -> out.sink.u64(number),
-                            in -> in.source.u64()),
-                    new Kind<>(
-                            Integer.class,
-                            (out, number) -> out.sink.u32(number),
-                            in -> in.source.u32()),
-                    new Kind<>(
-                            Boolean.class,
-                            (out, flag) -> out.sink.u8(flag ? 1 : 0),
-                            in -> in.source.u8() != 0),
-                    new Kind<>(
-                            Double.class,
-                            (out, number) -> out.sink.u64(Double.doubleToRawLongBits(number)),
-                            in -> Double.longBitsToDouble(in.source.u64())),
-                    new Kind<>(
-                            BigInteger.class,
-                            (out, number) -> out.bytes(number.toByteArray()),
-                            in -> new BigInteger(in.bytes())),
-                    new Kind<>(
-                            BigDecimal.class,
-                            (out, number) -> out.documents.words(number.toString()),
-                            in -> new BigDecimal(RecordedDocument.words(in.source))),
-                    new Kind<>(
-                            LocalDate.class,
-                            (out, date) -> out.sink.u64(date.toEpochDay()),
-                            in -> LocalDate.ofEpochDay(in.source.u64())),
-                    new Kind<>(
-                            ByteBuffer.class,
-                            ValueOutput::buffer,
-                            in -> ByteBuffer.wrap(in.bytes())),
-                    new Kind<>(
-                            Optional.class,
-                            (out, optional) -> out.value(((Optional<?>) optional).orElse(null)),
-                            in -> Optional.ofNullable(in.value())),
-                    new Kind<>(List.class, ValueOutput::all, in -> in.all(new ArrayList<>())),
-                    new Kind<>(Set.class, ValueOutput::all, in -> in.all(new LinkedHashSet<>())),
-                    new Kind<>(
-                            SortedMap.class,
-                            ValueOutput::entries,
-                            in -> in.entries(new TreeMap<>())),
-                    new Kind<>(
-                            Map.class,
-                            ValueOutput::entries,
-                            in -> in.entries(new LinkedHashMap<>())),
-                    new Kind<>(Enum.class, ValueOutput::constant, ValueInput::constant),
-                    new Kind<>(Answer.class, ValueOutput::answer, ValueInput::answer),
-                    new Kind<>(Record.class, ValueOutput::record, ValueInput::record),
-                    new Kind<>(
-                            Document.class,
-                            (out, document) -> out.documents.document(document),
-                            in -> RecordedDocument.read(in.source)));
+    static final List<Kind<?>> KINDS = List.of(
+            new Kind<>(String.class, (out, text) -> out.documents.words(text), in -> RecordedDocument.words(in.source)),
+            new Kind<>(Long.class, (out, number) -> out.sink.u64(number), in -> in.source.u64()),
+            new Kind<>(Integer.class, (out, number) -> out.sink.u32(number), in -> in.source.u32()),
+            new Kind<>(Boolean.class, (out, flag) -> out.sink.u8(flag ? 1 : 0), in -> in.source.u8() != 0),
+            new Kind<>(
+                    Double.class,
+                    (out, number) -> out.sink.u64(Double.doubleToRawLongBits(number)),
+                    in -> Double.longBitsToDouble(in.source.u64())),
+            new Kind<>(
+                    BigInteger.class,
+                    (out, number) -> out.bytes(number.toByteArray()),
+                    in -> new BigInteger(in.bytes())),
+            new Kind<>(
+                    BigDecimal.class,
+                    (out, number) -> out.documents.words(number.toString()),
+                    in -> new BigDecimal(RecordedDocument.words(in.source))),
+            new Kind<>(
+                    LocalDate.class,
+                    (out, date) -> out.sink.u64(date.toEpochDay()),
+                    in -> LocalDate.ofEpochDay(in.source.u64())),
+            new Kind<>(ByteBuffer.class, ValueOutput::buffer, in -> ByteBuffer.wrap(in.bytes())),
+            new Kind<>(
+                    Optional.class,
+                    (out, optional) -> out.value(((Optional<?>) optional).orElse(null)),
+                    in -> Optional.ofNullable(in.value())),
+            new Kind<>(List.class, ValueOutput::all, in -> in.all(new ArrayList<>())),
+            new Kind<>(Set.class, ValueOutput::all, in -> in.all(new LinkedHashSet<>())),
+            new Kind<>(SortedMap.class, ValueOutput::entries, in -> in.entries(new TreeMap<>())),
+            new Kind<>(Map.class, ValueOutput::entries, in -> in.entries(new LinkedHashMap<>())),
+            new Kind<>(Enum.class, ValueOutput::constant, ValueInput::constant),
+            new Kind<>(Answer.class, ValueOutput::answer, ValueInput::answer),
+            new Kind<>(Record.class, ValueOutput::record, ValueInput::record),
+            new Kind<>(
+                    Document.class,
+                    (out, document) -> out.documents.document(document),
+                    in -> RecordedDocument.read(in.source)));
 
-    static final ClassValue<Integer> KIND_OF =
-            new ClassValue<>() {
-                @Override
-                protected Integer computeValue(Class<?> type) {
-                    return IntStream.range(0, KINDS.size())
-                            .filter(index -> KINDS.get(index).type.isAssignableFrom(type))
-                            .findFirst()
-                            .orElse(-1);
-                }
-            };
+    static final ClassValue<Integer> KIND_OF = new ClassValue<>() {
+        @Override
+        protected Integer computeValue(Class<?> type) {
+            return IntStream.range(0, KINDS.size())
+                    .filter(index -> KINDS.get(index).type.isAssignableFrom(type))
+                    .findFirst()
+                    .orElse(-1);
+        }
+    };
 
     private final NodeParts parts;
     private final ReplyCodec replies;
@@ -121,8 +98,7 @@ public final class ValueCodec {
         }
     }
 
-    record Kind<T>(
-            Class<T> type, BiConsumer<ValueOutput, T> writer, Function<ValueInput, Object> reader) {
+    record Kind<T>(Class<T> type, BiConsumer<ValueOutput, T> writer, Function<ValueInput, Object> reader) {
         void write(ValueOutput out, Object value) {
             writer.accept(out, type.cast(value));
         }

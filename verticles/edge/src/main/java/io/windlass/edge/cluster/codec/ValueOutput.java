@@ -59,11 +59,10 @@ final class ValueOutput {
 
     void entries(Map<?, ?> map) {
         sink.u32(map.size());
-        map.forEach(
-                (key, value) -> {
-                    value(key);
-                    value(value);
-                });
+        map.forEach((key, value) -> {
+            value(key);
+            value(value);
+        });
     }
 
     void constant(Enum<?> constant) {

@@ -46,12 +46,7 @@ public final class RelayCall {
      * @param memory counts a result while its parts arrive
      * @param onEnd called once, on any thread; with bytes only for {@link End#DONE}
      */
-    public RelayCall(
-            PeerCalls peers,
-            MemoryPool memory,
-            String node,
-            int partition,
-            BiConsumer<End, byte[]> onEnd) {
+    public RelayCall(PeerCalls peers, MemoryPool memory, String node, int partition, BiConsumer<End, byte[]> onEnd) {
         this.peers = peers;
         this.memory = memory;
         this.node = node;

@@ -111,13 +111,10 @@ public final class RelayDesk {
             }
             jobs.put(key, this);
             await(onAnswer);
-            runner.start(partition, task, this::done)
-                    .ifPresentOrElse(
-                            action -> hurry = action,
-                            () -> {
-                                end();
-                                answer(NOT_THERE);
-                            });
+            runner.start(partition, task, this::done).ifPresentOrElse(action -> hurry = action, () -> {
+                end();
+                answer(NOT_THERE);
+            });
         }
 
         void await(Consumer<byte[]> onAnswer) {
@@ -150,12 +147,11 @@ public final class RelayDesk {
                 if (!rest.get(part).hasRemaining()) {
                     end();
                 }
-                answer(
-                        new Sink(1 + Integer.BYTES + part.length)
-                                .u8(RelayWire.PART)
-                                .u32(rest.capacity())
-                                .raw(part)
-                                .array());
+                answer(new Sink(1 + Integer.BYTES + part.length)
+                        .u8(RelayWire.PART)
+                        .u32(rest.capacity())
+                        .raw(part)
+                        .array());
             }
         }
 

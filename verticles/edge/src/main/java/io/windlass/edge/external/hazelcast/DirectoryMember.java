@@ -37,17 +37,18 @@ record DirectoryMember(
         HazelcastInstance instance = Hazelcast.newHazelcastInstance(MemberConfig.of(settings));
         try {
             HazelcastClusterManager manager = new HazelcastClusterManager(instance);
-            Vertx vertx =
-                    Vertx.builder()
-                            .with(options())
-                            .withClusterManager(manager)
-                            .buildClustered()
-                            .await();
+            Vertx vertx = Vertx.builder()
+                    .with(options())
+                    .withClusterManager(manager)
+                    .buildClustered()
+                    .await();
             return new DirectoryMember(
                     instance,
                     manager,
                     vertx,
-                    vertx.sharedData().<Integer, JsonObject>getClusterWideMap("leaders").await());
+                    vertx.sharedData()
+                            .<Integer, JsonObject>getClusterWideMap("leaders")
+                            .await());
         } catch (Exception e) {
             instance.getLifecycleService().terminate();
             throw e;

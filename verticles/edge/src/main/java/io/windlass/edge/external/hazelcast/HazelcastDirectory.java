@@ -23,18 +23,14 @@ public final class HazelcastDirectory implements Directory {
 
     private final DirectorySettings settings;
     private final Map<Integer, Lead> known = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(
-                    task -> {
-                        Thread made = new Thread(task, "directory");
-                        made.setDaemon(true);
-                        return made;
-                    });
-    private final EngineStatus status =
-            new EngineStatus(
-                    "The Hazelcast directory of leaders is unreachable; the"
-                            + " node continues without it",
-                    "The Hazelcast directory of leaders is reachable again");
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread made = new Thread(task, "directory");
+        made.setDaemon(true);
+        return made;
+    });
+    private final EngineStatus status = new EngineStatus(
+            "The Hazelcast directory of leaders is unreachable; the" + " node continues without it",
+            "The Hazelcast directory of leaders is reachable again");
     private Optional<DirectoryMember> member = Optional.empty();
     private volatile int members;
 
@@ -57,11 +53,10 @@ public final class HazelcastDirectory implements Directory {
 
     @Override
     public void stop() {
-        thread.execute(
-                () -> {
-                    leave();
-                    thread.shutdownNow();
-                });
+        thread.execute(() -> {
+            leave();
+            thread.shutdownNow();
+        });
     }
 
     @Override
@@ -83,9 +78,7 @@ public final class HazelcastDirectory implements Directory {
 
     @Override
     public Optional<String> leader(int partition) {
-        return members > 0
-                ? Optional.ofNullable(known.get(partition)).map(Lead::node)
-                : Optional.empty();
+        return members > 0 ? Optional.ofNullable(known.get(partition)).map(Lead::node) : Optional.empty();
     }
 
     /** Synchronizes once and schedules the next run, which handles its own exceptions. */

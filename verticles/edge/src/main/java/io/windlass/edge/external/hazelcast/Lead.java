@@ -15,15 +15,7 @@ import java.util.List;
 record Lead(int term, String node, long version, List<String> replicas) {
     /** Converts to JSON, because the shared map accepts only types that Vert.x can serialize. */
     JsonObject shared() {
-        return JsonObject.of(
-                "term",
-                term,
-                "node",
-                node,
-                "version",
-                version,
-                "replicas",
-                new JsonArray(replicas));
+        return JsonObject.of("term", term, "node", node, "version", version, "replicas", new JsonArray(replicas));
     }
 
     static Lead of(JsonObject shared) {

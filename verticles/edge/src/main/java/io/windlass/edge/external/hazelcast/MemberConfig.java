@@ -16,29 +16,28 @@ final class MemberConfig {
     /** The heartbeat timeout after which a member is evicted; Hazelcast's default is a minute. */
     static final int SILENCE_SECONDS = 10;
 
-    private static final Map<String, String> PROPERTIES =
-            Map.ofEntries(
-                    // Disable telemetry.
-                    Map.entry("hazelcast.phone.home.enabled", "false"),
-                    Map.entry("hazelcast.health.monitoring.level", "OFF"),
-                    // Bind only to the configured address, IPv4 or IPv6.
-                    Map.entry("hazelcast.socket.bind.any", "false"),
-                    Map.entry("hazelcast.prefer.ipv4.stack", "false"),
-                    // A small, rarely changing map needs few threads and partitions.
-                    Map.entry("hazelcast.partition.count", "13"),
-                    Map.entry("hazelcast.io.thread.count", "1"),
-                    Map.entry("hazelcast.event.thread.count", "1"),
-                    Map.entry("hazelcast.operation.thread.count", "1"),
-                    Map.entry("hazelcast.operation.generic.thread.count", "1"),
-                    Map.entry("hazelcast.operation.response.thread.count", "1"),
-                    Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
-                    Map.entry("hazelcast.max.no.heartbeat.seconds", "" + SILENCE_SECONDS),
-                    // The node shuts Hazelcast down itself.
-                    Map.entry("hazelcast.shutdownhook.enabled", "false"),
-                    // Members that started separately find each other within seconds, not minutes.
-                    Map.entry("hazelcast.wait.seconds.before.join", "0"),
-                    Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
-                    Map.entry("hazelcast.merge.next.run.delay.seconds", "5"));
+    private static final Map<String, String> PROPERTIES = Map.ofEntries(
+            // Disable telemetry.
+            Map.entry("hazelcast.phone.home.enabled", "false"),
+            Map.entry("hazelcast.health.monitoring.level", "OFF"),
+            // Bind only to the configured address, IPv4 or IPv6.
+            Map.entry("hazelcast.socket.bind.any", "false"),
+            Map.entry("hazelcast.prefer.ipv4.stack", "false"),
+            // A small, rarely changing map needs few threads and partitions.
+            Map.entry("hazelcast.partition.count", "13"),
+            Map.entry("hazelcast.io.thread.count", "1"),
+            Map.entry("hazelcast.event.thread.count", "1"),
+            Map.entry("hazelcast.operation.thread.count", "1"),
+            Map.entry("hazelcast.operation.generic.thread.count", "1"),
+            Map.entry("hazelcast.operation.response.thread.count", "1"),
+            Map.entry("hazelcast.heartbeat.interval.seconds", "1"),
+            Map.entry("hazelcast.max.no.heartbeat.seconds", "" + SILENCE_SECONDS),
+            // The node shuts Hazelcast down itself.
+            Map.entry("hazelcast.shutdownhook.enabled", "false"),
+            // Members that started separately find each other within seconds, not minutes.
+            Map.entry("hazelcast.wait.seconds.before.join", "0"),
+            Map.entry("hazelcast.merge.first.run.delay.seconds", "5"),
+            Map.entry("hazelcast.merge.next.run.delay.seconds", "5"));
 
     static {
         // A system property, because Hazelcast logs before it reads its configuration.
@@ -54,8 +53,7 @@ final class MemberConfig {
         config.setClusterName(settings.cluster());
         config.getMetricsConfig().setEnabled(false);
         // Restrict Java deserialization to a few safe classes.
-        config.getSerializationConfig()
-                .setJavaSerializationFilterConfig(new JavaSerializationFilterConfig());
+        config.getSerializationConfig().setJavaSerializationFilterConfig(new JavaSerializationFilterConfig());
         // Vert.x needs this attribute to identify a member that it did not create.
         config.getMemberAttributeConfig()
                 .setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
@@ -72,7 +70,9 @@ final class MemberConfig {
         join.getTcpIpConfig()
                 .setEnabled(true)
                 .setConnectionTimeoutSeconds(CONNECT_SECONDS)
-                .setMembers(settings.members().values().stream().map(MemberConfig::text).toList());
+                .setMembers(settings.members().values().stream()
+                        .map(MemberConfig::text)
+                        .toList());
     }
 
     private static String text(Address address) {

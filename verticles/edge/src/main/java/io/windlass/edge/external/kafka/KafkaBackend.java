@@ -41,27 +41,22 @@ public final class KafkaBackend implements RemoteBroker {
     }
 
     @Override
-    public <T> void call(
-            Function<Session, T> work, Consumer<T> onResult, Consumer<Answer> onFailure) {
+    public <T> void call(Function<Session, T> work, Consumer<T> onResult, Consumer<Answer> onFailure) {
         if (!room.tryAcquire()) {
-            onFailure.accept(
-                    new Unavailable(
-                            Unavailable.Reason.OVERLOADED,
-                            "too many requests wait for Kafka: try again later"));
+            onFailure.accept(new Unavailable(
+                    Unavailable.Reason.OVERLOADED, "too many requests wait for Kafka: try again later"));
             return;
         }
         KafkaSession session = new KafkaSession(clients);
-        workers.executeBlocking(() -> work.apply(session.inTime()), false)
-                .onComplete(
-                        result -> {
-                            room.release();
-                            if (result.succeeded()) {
-                                status.succeeded();
-                                onResult.accept(result.result());
-                            } else {
-                                onFailure.accept(answer(result.cause(), session.hasWritten()));
-                            }
-                        });
+        workers.executeBlocking(() -> work.apply(session.inTime()), false).onComplete(result -> {
+            room.release();
+            if (result.succeeded()) {
+                status.succeeded();
+                onResult.accept(result.result());
+            } else {
+                onFailure.accept(answer(result.cause(), session.hasWritten()));
+            }
+        });
     }
 
     @Override
@@ -79,13 +74,9 @@ public final class KafkaBackend implements RemoteBroker {
             InternalErrors.QUEUE.add(cause);
             return Unavailable.FAILED;
         }
-        if (cause instanceof ApiException
-                && !(cause instanceof RetriableException)
-                && !hasWritten) {
+        if (cause instanceof ApiException && !(cause instanceof RetriableException) && !hasWritten) {
             String code =
-                    cause instanceof RecordTooLargeException
-                            ? Malformed.COMMAND_TOO_LARGE
-                            : FieldType.INVALID_FIELD;
+                    cause instanceof RecordTooLargeException ? Malformed.COMMAND_TOO_LARGE : FieldType.INVALID_FIELD;
             return new Malformed(code, "", "Kafka refuses the request: " + cause.getMessage());
         }
         status.failed(cause);

@@ -41,9 +41,7 @@ final class KafkaClients {
         try {
             return result.get();
         } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof KafkaException cause
-                    ? cause
-                    : new KafkaException(failed);
+            throw failed.getCause() instanceof KafkaException cause ? cause : new KafkaException(failed);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new KafkaException("the node is stopping", stopped);
@@ -62,7 +60,8 @@ final class KafkaClients {
             Map<String, String> config = new HashMap<>(settings.producer());
             config.put("max.request.size", Integer.toString(4 << 20));
             ByteArraySerializer bytes = new ByteArraySerializer();
-            producer = Optional.of(KafkaProducer.create(vertx, config, bytes, bytes).unwrap());
+            producer = Optional.of(
+                    KafkaProducer.create(vertx, config, bytes, bytes).unwrap());
         }
         return producer.get();
     }
@@ -95,14 +94,11 @@ final class KafkaClients {
         // A consumer fetches ahead, and a waiting fetch would delay the next request that borrows
         // it.
         config.put("fetch.max.wait.ms", 1);
-        return new KafkaConsumer<>(
-                config, new ByteBufferDeserializer(), new ByteBufferDeserializer());
+        return new KafkaConsumer<>(config, new ByteBufferDeserializer(), new ByteBufferDeserializer());
     }
 
     private Map<String, Object> common() {
         String millis = Long.toString(PATIENCE.toMillis());
-        return new HashMap<>(
-                settings.client(
-                        Map.of("request.timeout.ms", millis, "default.api.timeout.ms", millis)));
+        return new HashMap<>(settings.client(Map.of("request.timeout.ms", millis, "default.api.timeout.ms", millis)));
     }
 }

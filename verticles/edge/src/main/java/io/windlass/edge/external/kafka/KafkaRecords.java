@@ -25,25 +25,15 @@ final class KafkaRecords {
 
     static ProducerRecord<byte[], byte[]> record(String topic, RemoteBroker.Outgoing message) {
         KeyedValue content = message.content();
-        var record =
-                new ProducerRecord<>(
-                        topic,
-                        message.partition(),
-                        content.timeMillis(),
-                        bytes(content.key()),
-                        bytes(content.value()));
-        content.headers()
-                .forEach(header -> record.headers().add(header.name(), bytes(header.value())));
+        var record = new ProducerRecord<>(
+                topic, message.partition(), content.timeMillis(), bytes(content.key()), bytes(content.value()));
+        content.headers().forEach(header -> record.headers().add(header.name(), bytes(header.value())));
         return record;
     }
 
     /** See {@link RemoteBroker.Session#read}. */
     static RemoteBroker.Fetched read(
-            Consumer<ByteBuffer, ByteBuffer> consumer,
-            TopicPartition partition,
-            long from,
-            long to,
-            int limit) {
+            Consumer<ByteBuffer, ByteBuffer> consumer, TopicPartition partition, long from, long to, int limit) {
         consumer.assign(List.of(partition));
         consumer.seek(partition, from);
         TreeMap<Long, KeyedValue> messages = new TreeMap<>();
@@ -68,16 +58,11 @@ final class KafkaRecords {
     private static KeyedValue content(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
         List<KeyedValue.Header> headers = new ArrayList<>();
         for (Header header : record.headers()) {
-            headers.add(
-                    new KeyedValue.Header(
-                            header.key(),
-                            Optional.ofNullable(header.value()).map(ByteBuffer::wrap)));
+            headers.add(new KeyedValue.Header(
+                    header.key(), Optional.ofNullable(header.value()).map(ByteBuffer::wrap)));
         }
         return new KeyedValue(
-                record.timestamp(),
-                Optional.ofNullable(record.key()),
-                Optional.ofNullable(record.value()),
-                headers);
+                record.timestamp(), Optional.ofNullable(record.key()), Optional.ofNullable(record.value()), headers);
     }
 
     private static byte[] bytes(Optional<ByteBuffer> buffer) {

@@ -76,10 +76,9 @@ final class KafkaSession implements RemoteBroker.Session {
         var producer = clients.producer();
         // Fails once if the topic is out of reach; each send would wait for it anew.
         producer.partitionsFor(topic);
-        var sent =
-                messages.stream()
-                        .map(one -> producer.send(KafkaRecords.record(topic, one)))
-                        .toList();
+        var sent = messages.stream()
+                .map(one -> producer.send(KafkaRecords.record(topic, one)))
+                .toList();
         // Kafka may store some messages and refuse others.
         hasWritten = messages.size() > 1;
         List<Long> offsets = new ArrayList<>();
@@ -93,20 +92,17 @@ final class KafkaSession implements RemoteBroker.Session {
         lanes.forEach(lane -> wanted.put(partition(lane), spec(timeMillis)));
         var options = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
         return byLane(
-                KafkaClients.await(clients.admin().listOffsets(wanted, options).all()),
-                found -> found.offset());
+                KafkaClients.await(clients.admin().listOffsets(wanted, options).all()), found -> found.offset());
     }
 
     @Override
     public RemoteBroker.Fetched read(NamedPartition lane, long from, long to, int limit) {
-        return clients.withConsumer(
-                consumer -> KafkaRecords.read(consumer, partition(lane), from, to, limit));
+        return clients.withConsumer(consumer -> KafkaRecords.read(consumer, partition(lane), from, to, limit));
     }
 
     @Override
     public Map<NamedPartition, Long> committed(String group) {
-        var offsets =
-                clients.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
+        var offsets = clients.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata();
         return byLane(KafkaClients.await(offsets), found -> found == null ? -1 : found.offset());
     }
 
@@ -114,10 +110,8 @@ final class KafkaSession implements RemoteBroker.Session {
     public void commit(String group, Map<NamedPartition, Long> offsets) {
         Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>();
         offsets.forEach((lane, offset) -> all.put(partition(lane), new OffsetAndMetadata(offset)));
-        change(
-                () ->
-                        KafkaClients.await(
-                                clients.admin().alterConsumerGroupOffsets(group, all).all()));
+        change(() -> KafkaClients.await(
+                clients.admin().alterConsumerGroupOffsets(group, all).all()));
     }
 
     /** A change may have happened, unless Kafka refuses it for good. */
@@ -140,23 +134,17 @@ final class KafkaSession implements RemoteBroker.Session {
         if (timeMillis == Broker.EARLIEST) {
             return OffsetSpec.earliest();
         }
-        return timeMillis == Broker.LATEST
-                ? OffsetSpec.latest()
-                : OffsetSpec.forTimestamp(timeMillis);
+        return timeMillis == Broker.LATEST ? OffsetSpec.latest() : OffsetSpec.forTimestamp(timeMillis);
     }
 
     private static TopicPartition partition(NamedPartition lane) {
         return new TopicPartition(lane.topic(), lane.partition());
     }
 
-    private static <T> Map<NamedPartition, Long> byLane(
-            Map<TopicPartition, T> found, ToLongFunction<T> offset) {
+    private static <T> Map<NamedPartition, Long> byLane(Map<TopicPartition, T> found, ToLongFunction<T> offset) {
         Map<NamedPartition, Long> offsets = new HashMap<>();
         found.forEach(
-                (at, value) ->
-                        offsets.put(
-                                new NamedPartition(at.topic(), at.partition()),
-                                offset.applyAsLong(value)));
+                (at, value) -> offsets.put(new NamedPartition(at.topic(), at.partition()), offset.applyAsLong(value)));
         return offsets;
     }
 }

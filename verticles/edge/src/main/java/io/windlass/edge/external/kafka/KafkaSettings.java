@@ -15,8 +15,7 @@ public record KafkaSettings(String servers, String topic, Map<String, String> pr
     private static final String TEXT = "org.apache.kafka.common.serialization.StringSerializer";
 
     /** Kafka's defaults, 32 MiB for a producer and 50 MiB for a fetch, would fill a small heap. */
-    private static final Map<String, String> BUFFERS =
-            Map.of("buffer.memory", "4194304", "fetch.max.bytes", "2097152");
+    private static final Map<String, String> BUFFERS = Map.of("buffer.memory", "4194304", "fetch.max.bytes", "2097152");
 
     /** Returns a copy for another topic. */
     public KafkaSettings withTopic(String other) {
@@ -25,24 +24,23 @@ public record KafkaSettings(String servers, String topic, Map<String, String> pr
 
     /** The settings of Kafka's producer; all times in milliseconds. */
     Map<String, String> producer() {
-        return client(
-                Map.of(
-                        "key.serializer",
-                        TEXT,
-                        "value.serializer",
-                        TEXT,
-                        "acks",
-                        "all",
-                        "enable.idempotence",
-                        "true",
-                        "linger.ms",
-                        "2",
-                        "max.block.ms",
-                        "5000",
-                        "request.timeout.ms",
-                        "5000",
-                        "delivery.timeout.ms",
-                        "10000"));
+        return client(Map.of(
+                "key.serializer",
+                TEXT,
+                "value.serializer",
+                TEXT,
+                "acks",
+                "all",
+                "enable.idempotence",
+                "true",
+                "linger.ms",
+                "2",
+                "max.block.ms",
+                "5000",
+                "request.timeout.ms",
+                "5000",
+                "delivery.timeout.ms",
+                "10000"));
     }
 
     /**

@@ -42,9 +42,7 @@ public final class KafkaSink implements EventSink {
     private final AtomicReference<Producer<String, String>> producer = new AtomicReference<>();
 
     private final EngineStatus status =
-            new EngineStatus(
-                    "Kafka is unreachable; events are sent when it recovers",
-                    "Kafka is reachable again");
+            new EngineStatus("Kafka is unreachable; events are sent when it recovers", "Kafka is reachable again");
     private volatile boolean isStopped;
 
     private KafkaSink(Vertx vertx, KafkaSettings settings, boolean isBusiness) {
@@ -78,13 +76,10 @@ public final class KafkaSink implements EventSink {
 
     @Override
     public void take(List<Told> notices, Consumer<Boolean> onDone) {
-        worker.executeBlocking(() -> send(notices))
-                .compose(sent -> sent)
-                .onComplete(
-                        result -> {
-                            log(result);
-                            onDone.accept(result.succeeded());
-                        });
+        worker.executeBlocking(() -> send(notices)).compose(sent -> sent).onComplete(result -> {
+            log(result);
+            onDone.accept(result.succeeded());
+        });
     }
 
     @Override
@@ -95,14 +90,12 @@ public final class KafkaSink implements EventSink {
 
     /** Retries until the first success; after that, sends reveal whether Kafka is reachable. */
     private void connect() {
-        worker.executeBlocking(this::connected)
-                .onComplete(
-                        result -> {
-                            log(result);
-                            if (result.failed() && !isStopped) {
-                                vertx.setTimer(PAUSE_MILLIS, timer -> connect());
-                            }
-                        });
+        worker.executeBlocking(this::connected).onComplete(result -> {
+            log(result);
+            if (result.failed() && !isStopped) {
+                vertx.setTimer(PAUSE_MILLIS, timer -> connect());
+            }
+        });
     }
 
     private void log(AsyncResult<?> result) {
@@ -120,16 +113,14 @@ public final class KafkaSink implements EventSink {
         Promise<Void> sent = Promise.promise();
         AtomicInteger missing = new AtomicInteger(notices.size());
         for (Told told : notices) {
-            current.send(
-                    record(told),
-                    (stored, problem) -> {
-                        if (problem != null) {
-                            drop(current);
-                            sent.tryFail(problem);
-                        } else if (missing.decrementAndGet() == 0) {
-                            sent.complete();
-                        }
-                    });
+            current.send(record(told), (stored, problem) -> {
+                if (problem != null) {
+                    drop(current);
+                    sent.tryFail(problem);
+                } else if (missing.decrementAndGet() == 0) {
+                    sent.complete();
+                }
+            });
         }
         return sent.future();
     }
@@ -163,14 +154,13 @@ public final class KafkaSink implements EventSink {
         return new ProducerRecord<>(
                 settings.topic(),
                 told.notice().key(),
-                JsonWriter.write(
-                                out -> {
-                                    out.text("position", told.moment().position());
-                                    out.text("type", told.type());
-                                    out.text("time", Timestamps.format(told.moment().timeNanos()));
-                                    out.number("tenant", told.notice().tenant());
-                                    out.object("data", told.notice().data());
-                                })
+                JsonWriter.write(out -> {
+                            out.text("position", told.moment().position());
+                            out.text("type", told.type());
+                            out.text("time", Timestamps.format(told.moment().timeNanos()));
+                            out.number("tenant", told.notice().tenant());
+                            out.object("data", told.notice().data());
+                        })
                         .toString());
     }
 }

@@ -35,9 +35,7 @@ public final class KafkaTrails implements Trails {
     private final Queue<Told> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCount = new AtomicInteger();
     private final EngineStatus status =
-            new EngineStatus(
-                    "Kafka is unreachable; locations are buffered",
-                    "Kafka accepts locations again");
+            new EngineStatus("Kafka is unreachable; locations are buffered", "Kafka accepts locations again");
 
     private volatile boolean isClosed;
 
@@ -76,23 +74,18 @@ public final class KafkaTrails implements Trails {
 
     @Override
     public void read(
-            Id128 thing,
-            long fromNanos,
-            long toNanos,
-            int countMax,
-            Consumer<Optional<List<Location>>> onRead) {
+            Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
         kept.read(thing, fromNanos, toNanos, countMax, onRead);
     }
 
     /** Flushes the queue, if Kafka is reachable, and closes the producer. */
     public Future<Void> close() {
         isClosed = true;
-        return worker.executeBlocking(
-                        () -> {
-                            sendAll();
-                            producer.ifPresent(Producer::close);
-                            return null;
-                        })
+        return worker.executeBlocking(() -> {
+                    sendAll();
+                    producer.ifPresent(Producer::close);
+                    return null;
+                })
                 .transform(done -> worker.close());
     }
 
@@ -100,11 +93,10 @@ public final class KafkaTrails implements Trails {
         if (isClosed) {
             return;
         }
-        worker.executeBlocking(
-                        () -> {
-                            sendAll();
-                            return null;
-                        })
+        worker.executeBlocking(() -> {
+                    sendAll();
+                    return null;
+                })
                 .onFailure(status::failed)
                 .onComplete(done -> vertx.setTimer(PERIOD_MILLIS, timer -> send()));
     }
@@ -122,16 +114,13 @@ public final class KafkaTrails implements Trails {
         producer.get().partitionsFor(settings.topic());
         for (Told told = waiting.poll(); told != null; told = waiting.poll()) {
             waitingCount.decrementAndGet();
-            producer.get()
-                    .send(
-                            record(told),
-                            (stored, problem) -> {
-                                if (problem == null) {
-                                    status.succeeded();
-                                } else {
-                                    status.failed(problem);
-                                }
-                            });
+            producer.get().send(record(told), (stored, problem) -> {
+                if (problem == null) {
+                    status.succeeded();
+                } else {
+                    status.failed(problem);
+                }
+            });
         }
     }
 
@@ -140,15 +129,14 @@ public final class KafkaTrails implements Trails {
         return new ProducerRecord<>(
                 settings.topic(),
                 told.thing().name(),
-                JsonWriter.write(
-                                out -> {
-                                    out.number("tenant", told.thing().tenant());
-                                    out.text("user", told.thing().name());
-                                    out.decimal("latitude", place.latitudeUnits(), DEGREE_PLACES);
-                                    out.decimal("longitude", place.longitudeUnits(), DEGREE_PLACES);
-                                    out.text("time", Timestamps.format(told.step().timeNanos()));
-                                    out.number("accuracy_m", told.step().accuracyMetres());
-                                })
+                JsonWriter.write(out -> {
+                            out.number("tenant", told.thing().tenant());
+                            out.text("user", told.thing().name());
+                            out.decimal("latitude", place.latitudeUnits(), DEGREE_PLACES);
+                            out.decimal("longitude", place.longitudeUnits(), DEGREE_PLACES);
+                            out.text("time", Timestamps.format(told.step().timeNanos()));
+                            out.number("accuracy_m", told.step().accuracyMetres());
+                        })
                         .toString());
     }
 

@@ -39,15 +39,12 @@ final class PlaintextCheck {
 
     private static void check(String server) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(Utils.getHost(server), Utils.getPort(server)),
-                    TIMEOUT_MILLIS);
+            socket.connect(new InetSocketAddress(Utils.getHost(server), Utils.getPort(server)), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(REQUEST);
             int length = new DataInputStream(socket.getInputStream()).readInt();
             if (length >>> Short.SIZE == TLS_ALERT) {
-                throw new KafkaException(
-                        server + " speaks TLS: set security.protocol in the file kafka.properties");
+                throw new KafkaException(server + " speaks TLS: set security.protocol in the file kafka.properties");
             }
             if (length < 0 || length > ANSWER_BYTES_MAX) {
                 throw new KafkaException(server + " does not speak the protocol of Kafka");

@@ -42,19 +42,16 @@ record TopicAdmin(Admin admin) {
 
     List<TopicTerms> describe(List<String> names) {
         var descriptions = admin.describeTopics(names).topicNameValues();
-        var configs =
-                admin.describeConfigs(names.stream().map(TopicAdmin::resource).toList()).values();
+        var configs = admin.describeConfigs(
+                        names.stream().map(TopicAdmin::resource).toList())
+                .values();
         List<TopicTerms> found = new ArrayList<>();
         for (String name : names) {
             int partitions = partitions(descriptions.get(name));
             if (partitions > 0) {
                 Config config = KafkaClients.await(configs.get(resource(name)));
-                found.add(
-                        new TopicTerms(
-                                name,
-                                partitions,
-                                limit(config, MILLIS).orElse(Long.MAX_VALUE),
-                                limit(config, BYTES)));
+                found.add(new TopicTerms(
+                        name, partitions, limit(config, MILLIS).orElse(Long.MAX_VALUE), limit(config, BYTES)));
             }
         }
         return found;
@@ -71,26 +68,18 @@ record TopicAdmin(Admin admin) {
         int before = partitions(topic.name());
         if (before == 0) {
             config.put("max.message.bytes", MESSAGE_BYTES_MAX);
-            NewTopic made =
-                    new NewTopic(topic.name(), Optional.of(topic.partitions()), Optional.empty());
+            NewTopic made = new NewTopic(topic.name(), Optional.of(topic.partitions()), Optional.empty());
             KafkaClients.await(admin.createTopics(List.of(made.configs(config))).all());
         } else {
             List<AlterConfigOp> changes = new ArrayList<>();
-            config.forEach(
-                    (name, value) ->
-                            changes.add(
-                                    new AlterConfigOp(
-                                            new ConfigEntry(name, value),
-                                            AlterConfigOp.OpType.SET)));
-            KafkaClients.await(
-                    admin.incrementalAlterConfigs(Map.of(resource(topic.name()), changes)).all());
+            config.forEach((name, value) ->
+                    changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+            KafkaClients.await(admin.incrementalAlterConfigs(Map.of(resource(topic.name()), changes))
+                    .all());
         }
         if (before > 0 && before < topic.partitions()) {
             KafkaClients.await(
-                    admin.createPartitions(
-                                    Map.of(
-                                            topic.name(),
-                                            NewPartitions.increaseTo(topic.partitions())))
+                    admin.createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(topic.partitions())))
                             .all());
         }
         awaitVisible(topic.name(), topic.partitions());
@@ -111,19 +100,16 @@ record TopicAdmin(Admin admin) {
 
     /** The size of the largest replica of each partition. */
     Map<Integer, Long> sizes(String topic) {
-        List<Integer> brokers =
-                KafkaClients.await(admin.describeCluster().nodes()).stream().map(Node::id).toList();
+        List<Integer> brokers = KafkaClients.await(admin.describeCluster().nodes()).stream()
+                .map(Node::id)
+                .toList();
         Map<Integer, Long> sizes = new HashMap<>();
         KafkaClients.await(admin.describeLogDirs(brokers).allDescriptions()).values().stream()
                 .flatMap(directories -> directories.values().stream())
                 .flatMap(directory -> directory.replicaInfos().entrySet().stream())
                 .filter(replica -> replica.getKey().topic().equals(topic))
-                .forEach(
-                        one ->
-                                sizes.merge(
-                                        one.getKey().partition(),
-                                        one.getValue().size(),
-                                        Math::max));
+                .forEach(one ->
+                        sizes.merge(one.getKey().partition(), one.getValue().size(), Math::max));
         return sizes;
     }
 

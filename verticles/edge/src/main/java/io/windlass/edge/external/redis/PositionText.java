@@ -34,13 +34,12 @@ record PositionText(String prefix, Clock clock) {
     /** Renders a location as JSON. */
     String write(Trails.Thing thing, Trails.Location step) {
         Coordinates place = Coordinates.ofPacked(step.place());
-        return JsonWriter.write(
-                        out -> {
-                            out.text("user", thing.name());
-                            out.decimal(LATITUDE, place.latitudeUnits(), DEGREE_PLACES);
-                            out.decimal(LONGITUDE, place.longitudeUnits(), DEGREE_PLACES);
-                            out.text(TIME, Timestamps.format(step.timeNanos()));
-                        })
+        return JsonWriter.write(out -> {
+                    out.text("user", thing.name());
+                    out.decimal(LATITUDE, place.latitudeUnits(), DEGREE_PLACES);
+                    out.decimal(LONGITUDE, place.longitudeUnits(), DEGREE_PLACES);
+                    out.text(TIME, Timestamps.format(step.timeNanos()));
+                })
                 .toString();
     }
 
@@ -53,9 +52,7 @@ record PositionText(String prefix, Clock clock) {
         }
         try {
             Map<String, Object> members = good.value();
-            Coordinates place =
-                    Coordinates.ofDegrees(
-                            degrees(members.get(LATITUDE)), degrees(members.get(LONGITUDE)));
+            Coordinates place = Coordinates.ofDegrees(degrees(members.get(LATITUDE)), degrees(members.get(LONGITUDE)));
             long now = clock.epochNanos();
             Object time = members.get(TIME);
             long nanos = time == null ? now : Math.min(now, nanos(time.toString()));
@@ -71,7 +68,6 @@ record PositionText(String prefix, Clock clock) {
 
     private static long nanos(String time) {
         OffsetDateTime at = OffsetDateTime.parse(time);
-        return Math.addExact(
-                Math.multiplyExact(at.toEpochSecond(), TimeUnit.SECONDS.toNanos(1)), at.getNano());
+        return Math.addExact(Math.multiplyExact(at.toEpochSecond(), TimeUnit.SECONDS.toNanos(1)), at.getNano());
     }
 }

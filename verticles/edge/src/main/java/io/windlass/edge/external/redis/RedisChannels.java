@@ -31,10 +31,8 @@ final class RedisChannels {
     private final String beat;
 
     private final Set<String> all = new LinkedHashSet<>();
-    private final EngineStatus status =
-            new EngineStatus(
-                    "Redis rejects sharded pub/sub, which needs version 7",
-                    "Redis accepts sharded pub/sub again");
+    private final EngineStatus status = new EngineStatus(
+            "Redis rejects sharded pub/sub, which needs version 7", "Redis accepts sharded pub/sub again");
     private Optional<RedisLine> line = Optional.empty();
     private boolean isConnecting;
     private int silentChecks;
@@ -117,8 +115,7 @@ final class RedisChannels {
     private void send(Command command, List<String> channels) {
         for (int from = 0; from < channels.size(); from += BATCH_SIZE) {
             Request request = Request.cmd(command);
-            channels.subList(from, Math.min(from + BATCH_SIZE, channels.size()))
-                    .forEach(request::arg);
+            channels.subList(from, Math.min(from + BATCH_SIZE, channels.size())).forEach(request::arg);
             line.ifPresent(open -> open.tell(request));
         }
     }

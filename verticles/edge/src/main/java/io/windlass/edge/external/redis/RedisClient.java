@@ -25,10 +25,8 @@ public final class RedisClient {
     /** Belongs to no verticle, because undeploying one closes the connections of its context. */
     private final Context context;
 
-    private final EngineStatus status =
-            new EngineStatus(
-                    "Redis is unreachable; the node continues without it and retries",
-                    "Redis is reachable again");
+    private final EngineStatus status = new EngineStatus(
+            "Redis is unreachable; the node continues without it and retries", "Redis is reachable again");
     private Future<RedisLine> line;
     private volatile boolean isStopped;
     private volatile boolean isPolicyKnown;
@@ -82,8 +80,7 @@ public final class RedisClient {
 
     /** Reconnects or runs a health check, then schedules the next check. */
     private void check() {
-        Future<?> checked =
-                line().failed() ? connect().onSuccess(this::use) : line().compose(RedisLine::check);
+        Future<?> checked = line().failed() ? connect().onSuccess(this::use) : line().compose(RedisLine::check);
         checked.onComplete(result -> later(this::check));
     }
 
@@ -107,8 +104,7 @@ public final class RedisClient {
         isPolicyKnown = true;
         if (policy.toString().contains("allkeys-")) {
             LOG.warn(
-                    "Redis may evict leaderboards when its memory is full: {}. Set maxmemory-policy"
-                            + " to noeviction",
+                    "Redis may evict leaderboards when its memory is full: {}. Set maxmemory-policy" + " to noeviction",
                     policy);
         }
     }

@@ -80,14 +80,13 @@ final class RedisFollowings implements RedisChannels.Listener {
         client.line()
                 .compose(line -> line.send(request))
                 .onFailure(problem -> client.later(() -> keys.forEach(this::opened)))
-                .onSuccess(
-                        places -> {
-                            for (int i = 0; i < keys.size(); i++) {
-                                if (places.get(i) != null) {
-                                    told(keys.get(i), places.get(i));
-                                }
-                            }
-                        });
+                .onSuccess(places -> {
+                    for (int i = 0; i < keys.size(); i++) {
+                        if (places.get(i) != null) {
+                            told(keys.get(i), places.get(i));
+                        }
+                    }
+                });
     }
 
     @Override
@@ -106,8 +105,7 @@ final class RedisFollowings implements RedisChannels.Listener {
         if (followed != null) {
             text.read(json)
                     .ifPresentOrElse(
-                            step -> followed.reader().add(new Update(followed.thing(), step)),
-                            () -> warn(key));
+                            step -> followed.reader().add(new Update(followed.thing(), step)), () -> warn(key));
         }
     }
 

@@ -39,20 +39,18 @@ final class RedisLine {
 
     /** Resolves the name of the server and connects; fails while Redis loads its data. */
     static Future<RedisLine> open(Vertx vertx, RedisSettings settings) {
-        NetClientOptions tcp =
-                new NetClientOptions()
-                        .setConnectTimeout(CONNECT_MILLIS)
-                        .setTcpKeepAlive(true)
-                        .setTcpUserTimeout((int) TimeUnit.SECONDS.toMillis(REPLY_SECONDS));
+        NetClientOptions tcp = new NetClientOptions()
+                .setConnectTimeout(CONNECT_MILLIS)
+                .setTcpKeepAlive(true)
+                .setTcpUserTimeout((int) TimeUnit.SECONDS.toMillis(REPLY_SECONDS));
         tcp.setHostnameVerificationAlgorithm("HTTPS");
         settings.trust().ifPresent(tcp::setTrustOptions);
-        Redis client =
-                Redis.createClient(
-                        vertx,
-                        new RedisOptions()
-                                .setConnectionString(settings.server())
-                                .setNetClientOptions(tcp)
-                                .setMaxWaitingHandlers(REQUESTS_MAX));
+        Redis client = Redis.createClient(
+                vertx,
+                new RedisOptions()
+                        .setConnectionString(settings.server())
+                        .setNetClientOptions(tcp)
+                        .setMaxWaitingHandlers(REQUESTS_MAX));
         return client.connect()
                 .timeout(REPLY_SECONDS, TimeUnit.SECONDS)
                 .map(connection -> new RedisLine(client, connection, settings))
@@ -95,13 +93,11 @@ final class RedisLine {
     }
 
     private <T> Future<T> watch(Future<T> reply) {
-        return reply.timeout(REPLY_SECONDS, TimeUnit.SECONDS)
-                .onFailure(
-                        problem -> {
-                            if (!isRefusal(problem) || isNoMaster(problem)) {
-                                close();
-                            }
-                        });
+        return reply.timeout(REPLY_SECONDS, TimeUnit.SECONDS).onFailure(problem -> {
+            if (!isRefusal(problem) || isNoMaster(problem)) {
+                close();
+            }
+        });
     }
 
     /**

@@ -40,8 +40,7 @@ public final class RedisPositions implements Positions {
     private final RedisFollowings followings;
     private final Map<String, Update> waiting = new LinkedHashMap<>();
     private final EngineStatus status =
-            new EngineStatus(
-                    "Redis rejects locations; they are buffered", "Redis accepts locations again");
+            new EngineStatus("Redis rejects locations; they are buffered", "Redis accepts locations again");
 
     private record Update(Trails.Thing thing, Trails.Location step, long endNanos) {}
 
@@ -86,11 +85,10 @@ public final class RedisPositions implements Positions {
         client.line()
                 .compose(this::send)
                 .onFailure(problem -> client.later(this::send))
-                .onSuccess(
-                        sent -> {
-                            boolean isMore = sent == BATCH_SIZE;
-                            vertx.setTimer(isMore ? 1 : PERIOD_MILLIS, timer -> send());
-                        });
+                .onSuccess(sent -> {
+                    boolean isMore = sent == BATCH_SIZE;
+                    vertx.setTimer(isMore ? 1 : PERIOD_MILLIS, timer -> send());
+                });
     }
 
     /** Sends the oldest queued locations; completes with their count. */
@@ -103,11 +101,10 @@ public final class RedisPositions implements Positions {
         }
         return line.send(requests)
                 .onSuccess(taken -> status.succeeded())
-                .onFailure(
-                        problem -> {
-                            requeue(batch);
-                            log(problem);
-                        })
+                .onFailure(problem -> {
+                    requeue(batch);
+                    log(problem);
+                })
                 .map(batch.size());
     }
 
@@ -127,12 +124,11 @@ public final class RedisPositions implements Positions {
     /** Requeues a failed batch, except for subjects that have a newer location. */
     private void requeue(Map<String, Update> batch) {
         synchronized (waiting) {
-            batch.forEach(
-                    (key, update) -> {
-                        if (waiting.size() < WAITING_MAX) {
-                            waiting.putIfAbsent(key, update);
-                        }
-                    });
+            batch.forEach((key, update) -> {
+                if (waiting.size() < WAITING_MAX) {
+                    waiting.putIfAbsent(key, update);
+                }
+            });
         }
     }
 

@@ -22,8 +22,7 @@ public final class RedisSets implements SortedSets {
      * arguments are either a start index and the count minus one, or the counts before and after a
      * member followed by that member.
      */
-    private static final String STRETCH =
-            """
+    private static final String STRETCH = """
             local from, last = tonumber(ARGV[1]), ARGV[1] + ARGV[2]
             if ARGV[3] then
               local place = redis.call('ZREVRANK', KEYS[1], ARGV[3])
@@ -40,8 +39,7 @@ public final class RedisSets implements SortedSets {
 
     /** The same for a set whose lowest score is first. */
     private static final String ASCENDING_STRETCH =
-            STRETCH.replace("ZREV", "Z")
-                    .replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
+            STRETCH.replace("ZREV", "Z").replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
 
     private final RedisClient client;
     private final int partitions;
@@ -63,40 +61,23 @@ public final class RedisSets implements SortedSets {
 
     @Override
     public void read(
-            int tenant,
-            String set,
-            boolean isAscending,
-            long place,
-            int count,
-            Consumer<Optional<Stretch>> onRead) {
+            int tenant, String set, boolean isAscending, long place, int count, Consumer<Optional<Stretch>> onRead) {
         if (count == 0) {
             onRead.accept(Optional.of(new Stretch(place, 0, List.of())));
             return;
         }
-        send(
-                stretch(tenant, set, isAscending).arg(place).arg(count - 1),
-                RedisSets::stretch,
-                onRead);
+        send(stretch(tenant, set, isAscending).arg(place).arg(count - 1), RedisSets::stretch, onRead);
     }
 
     @Override
     public void around(
-            int tenant,
-            String set,
-            boolean isAscending,
-            String member,
-            int each,
-            Consumer<Optional<Stretch>> onRead) {
+            int tenant, String set, boolean isAscending, String member, int each, Consumer<Optional<Stretch>> onRead) {
         Request request = stretch(tenant, set, isAscending).arg(each).arg(each).arg(member);
         send(request, RedisSets::stretch, onRead);
     }
 
     @Override
-    public void find(
-            int tenant,
-            String set,
-            List<String> members,
-            Consumer<Optional<List<Member>>> onFound) {
+    public void find(int tenant, String set, List<String> members, Consumer<Optional<List<Member>>> onFound) {
         Request request = Request.cmd(Command.ZMSCORE).arg(client.settings().key(tenant, set));
         members.forEach(request::arg);
         send(request, scores -> found(members, scores), onFound);
@@ -109,22 +90,14 @@ public final class RedisSets implements SortedSets {
                 .arg(client.settings().key(tenant, set));
     }
 
-    private <T> void send(
-            Request request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
+    private <T> void send(Request request, Function<Response, T> reader, Consumer<Optional<T>> onRead) {
         Request complete = Request.cmd(Command.ZCARD).arg(client.settings().complete());
         client.line()
                 .compose(line -> line.send(List.of(complete, request)))
-                .compose(
-                        replies ->
-                                replies.get(0).toInteger() == partitions
-                                        ? Future.succeededFuture(reader.apply(replies.get(1)))
-                                        : Future.failedFuture("scores are missing"))
-                .onComplete(
-                        read ->
-                                onRead.accept(
-                                        read.succeeded()
-                                                ? Optional.of(read.result())
-                                                : Optional.empty()));
+                .compose(replies -> replies.get(0).toInteger() == partitions
+                        ? Future.succeededFuture(reader.apply(replies.get(1)))
+                        : Future.failedFuture("scores are missing"))
+                .onComplete(read -> onRead.accept(read.succeeded() ? Optional.of(read.result()) : Optional.empty()));
     }
 
     private static Stretch stretch(Response answer) {

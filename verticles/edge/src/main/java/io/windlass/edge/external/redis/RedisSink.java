@@ -39,8 +39,7 @@ public final class RedisSink implements EventSink {
     private final Set<String> wrongTypeKeys = ConcurrentHashMap.newKeySet();
 
     private final EngineStatus status =
-            new EngineStatus(
-                    "Redis rejects scores; they are retried later", "Redis accepts scores again");
+            new EngineStatus("Redis rejects scores; they are retried later", "Redis accepts scores again");
 
     /**
      * A partition's last known position in Redis.
@@ -68,11 +67,10 @@ public final class RedisSink implements EventSink {
         client.line()
                 .compose(line -> position(line, partition))
                 .onSuccess(onKnown::accept)
-                .onFailure(
-                        problem -> {
-                            log(problem);
-                            client.later(() -> reached(partition, noted, onKnown));
-                        });
+                .onFailure(problem -> {
+                    log(problem);
+                    client.later(() -> reached(partition, noted, onKnown));
+                });
     }
 
     /** If Redis has an older position than before, no ranks are read until it has caught up. */
@@ -81,16 +79,13 @@ public final class RedisSink implements EventSink {
         Request incomplete = Request.cmd(Command.ZREM).arg(settings.complete()).arg(partition);
         return line.send(Request.cmd(Command.GET).arg(settings.position(partition)))
                 .map(found -> found == null ? 0 : found.toLong())
-                .compose(
-                        known -> {
-                            if (known >= expected) {
-                                return Future.succeededFuture(known);
-                            }
-                            LOG.info(
-                                    "Redis is missing scores of partition {}: resending them",
-                                    partition);
-                            return line.send(incomplete).map(known);
-                        })
+                .compose(known -> {
+                    if (known >= expected) {
+                        return Future.succeededFuture(known);
+                    }
+                    LOG.info("Redis is missing scores of partition {}: resending them", partition);
+                    return line.send(incomplete).map(known);
+                })
                 .onSuccess(known -> positions.put(partition, new Position(line, known)));
     }
 
@@ -110,15 +105,14 @@ public final class RedisSink implements EventSink {
         Moment last = notices.get(notices.size() - 1).moment();
         client.line()
                 .compose(line -> write(line, notices).compose(done -> advance(line, last)))
-                .onComplete(
-                        result -> {
-                            if (result.succeeded()) {
-                                status.succeeded();
-                            } else {
-                                log(result.cause());
-                            }
-                            onDone.accept(result.succeeded());
-                        });
+                .onComplete(result -> {
+                    if (result.succeeded()) {
+                        status.succeeded();
+                    } else {
+                        log(result.cause());
+                    }
+                    onDone.accept(result.succeeded());
+                });
     }
 
     /** Writes {@code notices} in sequential batches. */
@@ -130,11 +124,7 @@ public final class RedisSink implements EventSink {
         List<Told> batch = notices.subList(0, size);
         return line.send(batch.stream().map(this::command).toList())
                 .map(replies -> Set.<String>of())
-                .recover(
-                        problem ->
-                                isWrongType(problem)
-                                        ? writeEach(line, batch)
-                                        : Future.failedFuture(problem))
+                .recover(problem -> isWrongType(problem) ? writeEach(line, batch) : Future.failedFuture(problem))
                 .compose(refused -> trackRefusedKeys(line, batch, refused))
                 .compose(done -> write(line, notices.subList(size, notices.size())));
     }
@@ -145,20 +135,15 @@ public final class RedisSink implements EventSink {
      */
     private Future<Set<String>> writeEach(RedisLine line, List<Told> batch) {
         Set<String> refused = ConcurrentHashMap.newKeySet();
-        List<Future<Response>> replies =
-                batch.stream()
-                        .map(
-                                told ->
-                                        line.send(command(told))
-                                                .recover(
-                                                        problem -> {
-                                                            if (!isWrongType(problem)) {
-                                                                return Future.failedFuture(problem);
-                                                            }
-                                                            refused.add(key(told));
-                                                            return Future.succeededFuture();
-                                                        }))
-                        .toList();
+        List<Future<Response>> replies = batch.stream()
+                .map(told -> line.send(command(told)).recover(problem -> {
+                    if (!isWrongType(problem)) {
+                        return Future.failedFuture(problem);
+                    }
+                    refused.add(key(told));
+                    return Future.succeededFuture();
+                }))
+                .toList();
         return Future.join(replies).map(done -> refused);
     }
 
@@ -189,14 +174,13 @@ public final class RedisSink implements EventSink {
     private Future<Void> advance(RedisLine line, Moment last) {
         String key = settings.position(last.partition());
         return line.send(Request.cmd(Command.SET).arg(key).arg(last.sequence()).arg("GET"))
-                .compose(
-                        before -> {
-                            Position now = new Position(line, last.sequence());
-                            Position expected = positions.put(last.partition(), now);
-                            return (before == null ? 0 : before.toLong()) >= expected.sequence()
-                                    ? Future.succeededFuture()
-                                    : restart(line, last.partition());
-                        });
+                .compose(before -> {
+                    Position now = new Position(line, last.sequence());
+                    Position expected = positions.put(last.partition(), now);
+                    return (before == null ? 0 : before.toLong()) >= expected.sequence()
+                            ? Future.succeededFuture()
+                            : restart(line, last.partition());
+                });
     }
 
     /** Deletes the position, so that Redis gets everything again. */

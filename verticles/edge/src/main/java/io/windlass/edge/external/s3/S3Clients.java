@@ -29,26 +29,20 @@ final class S3Clients {
 
     static S3Client of(S3Settings settings) throws IOException {
         ProfileFile noProfile = ProfileFile.aggregator().build();
-        S3ClientBuilder builder =
-                S3Client.builder()
-                        .region(Region.of(settings.region()))
-                        .credentialsProvider(StaticCredentialsProvider.create(login(settings)))
-                        // The mode "auto" of an environment variable would ask the metadata
-                        // service.
-                        .defaultsMode(DefaultsMode.STANDARD)
-                        .httpClientBuilder(http(settings))
-                        // Many stores refuse the trailing checksums and chunked bodies of Amazon.
-                        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                        .serviceConfiguration(
-                                s3 ->
-                                        s3.chunkedEncodingEnabled(false)
-                                                .pathStyleAccessEnabled(settings.isPathStyle())
-                                                .profileFile(noProfile))
-                        .overrideConfiguration(
-                                all ->
-                                        all.defaultProfileFile(noProfile)
-                                                .apiCallAttemptTimeout(ATTEMPT));
+        S3ClientBuilder builder = S3Client.builder()
+                .region(Region.of(settings.region()))
+                .credentialsProvider(StaticCredentialsProvider.create(login(settings)))
+                // The mode "auto" of an environment variable would ask the metadata
+                // service.
+                .defaultsMode(DefaultsMode.STANDARD)
+                .httpClientBuilder(http(settings))
+                // Many stores refuse the trailing checksums and chunked bodies of Amazon.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false)
+                        .pathStyleAccessEnabled(settings.isPathStyle())
+                        .profileFile(noProfile))
+                .overrideConfiguration(all -> all.defaultProfileFile(noProfile).apiCallAttemptTimeout(ATTEMPT));
         settings.endpoint().ifPresent(builder::endpointOverride);
         return builder.build();
     }
@@ -61,30 +55,17 @@ final class S3Clients {
 
     private static UrlConnectionHttpClient.Builder http(S3Settings settings) throws IOException {
         ProxyConfiguration.Builder proxy =
-                ProxyConfiguration.builder()
-                        .useSystemPropertyValues(false)
-                        .useEnvironmentVariablesValues(false);
-        String host =
-                settings.endpoint()
-                        .map(URI::getHost)
-                        .orElse("s3." + settings.region() + ".amazonaws.com");
+                ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariablesValues(false);
+        String host = settings.endpoint().map(URI::getHost).orElse("s3." + settings.region() + ".amazonaws.com");
         settings.egress()
                 .proxyFor(host)
-                .ifPresent(
-                        via ->
-                                proxy.endpoint(
-                                                URI.create(
-                                                        "http://"
-                                                                + via.getHost()
-                                                                + ":"
-                                                                + via.getPort()))
-                                        .username(via.getUsername())
-                                        .password(via.getPassword()));
-        UrlConnectionHttpClient.Builder http =
-                UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT)
-                        .socketTimeout(SILENCE)
-                        .proxyConfiguration(proxy.build());
+                .ifPresent(via -> proxy.endpoint(URI.create("http://" + via.getHost() + ":" + via.getPort()))
+                        .username(via.getUsername())
+                        .password(via.getPassword()));
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder()
+                .connectionTimeout(CONNECT)
+                .socketTimeout(SILENCE)
+                .proxyConfiguration(proxy.build());
         if (settings.egress().trust().isPresent()) {
             try {
                 var trusted = settings.egress().trust().get().getTrustManagerFactory(null);

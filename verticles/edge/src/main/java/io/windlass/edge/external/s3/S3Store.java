@@ -40,14 +40,11 @@ public final class S3Store implements ObjectStore {
     public void put(String key, byte[] content) throws IOException {
         try {
             client.putObject(
-                    put ->
-                            put.bucket(place.bucket())
-                                    .key(place.prefix() + key)
-                                    .contentMD5(Md5Utils.md5AsBase64(content)),
+                    put -> put.bucket(place.bucket())
+                            .key(place.prefix() + key)
+                            .contentMD5(Md5Utils.md5AsBase64(content)),
                     RequestBody.fromContentProvider(
-                            () -> new ByteArrayInputStream(content),
-                            content.length,
-                            "application/octet-stream"));
+                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
         } catch (SdkException | UncheckedIOException e) {
             throw failure("write", e);
         }
@@ -57,8 +54,7 @@ public final class S3Store implements ObjectStore {
     public Optional<byte[]> get(String key) throws IOException {
         try {
             return Optional.of(
-                    client.getObjectAsBytes(
-                                    get -> get.bucket(place.bucket()).key(place.prefix() + key))
+                    client.getObjectAsBytes(get -> get.bucket(place.bucket()).key(place.prefix() + key))
                             .asByteArrayUnsafe());
         } catch (NoSuchKeyException missing) {
             return Optional.empty();
@@ -71,10 +67,9 @@ public final class S3Store implements ObjectStore {
     public void list(String folder, Consumer<Listed> receiver) throws IOException {
         String prefix = place.prefix() + folder + "/";
         try {
-            for (S3Object object :
-                    client.listObjectsV2Paginator(
-                                    list -> list.bucket(place.bucket()).prefix(prefix))
-                            .contents()) {
+            for (S3Object object : client.listObjectsV2Paginator(
+                            list -> list.bucket(place.bucket()).prefix(prefix))
+                    .contents()) {
                 String key = object.key().substring(place.prefix().length());
                 // Some tools make an empty object for each folder.
                 if (!key.endsWith("/")) {
@@ -102,14 +97,7 @@ public final class S3Store implements ObjectStore {
         if (problem instanceof S3Exception refusal && refusal.awsErrorDetails() != null) {
             String code = Objects.toString(refusal.awsErrorDetails().errorCode(), "no error code");
             return new IOException(
-                    store
-                            + " has refused a "
-                            + call
-                            + " with "
-                            + refusal.statusCode()
-                            + " "
-                            + code
-                            + advice(code),
+                    store + " has refused a " + call + " with " + refusal.statusCode() + " " + code + advice(code),
                     problem);
         }
         Throwable cause = problem.getCause() == null ? problem : problem.getCause();
@@ -120,7 +108,7 @@ public final class S3Store implements ObjectStore {
         return switch (code) {
             case "NoSuchBucket" -> " (create the bucket)";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "AccessDenied", "ExpiredToken" ->
-                    " (check s3.key, s3.secret and their rights)";
+                " (check s3.key, s3.secret and their rights)";
             case "PermanentRedirect", "AuthorizationHeaderMalformed" -> " (check s3.region)";
             case "RequestTimeTooSkewed" -> " (check the clock of this machine)";
             default -> "";

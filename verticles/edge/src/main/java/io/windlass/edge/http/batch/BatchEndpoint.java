@@ -24,14 +24,9 @@ import java.util.function.Consumer;
  * @param results writes the result of each item
  */
 record BatchEndpoint<S>(
-        Feature<S> feature,
-        Verb.Batch<S> verb,
-        BatchReader reader,
-        BatchResults results,
-        Service service) {
+        Feature<S> feature, Verb.Batch<S> verb, BatchReader reader, BatchResults results, Service service) {
 
-    static <S> BatchEndpoint<S> of(
-            Feature<S> feature, Endpoint<S> endpoint, Verb.Batch<S> verb, Service service) {
+    static <S> BatchEndpoint<S> of(Feature<S> feature, Endpoint<S> endpoint, Verb.Batch<S> verb, Service service) {
         Invariant.hold(
                 endpoint.access() instanceof Endpoint.Scope
                         && endpoint.access().equals(verb.item().access()),

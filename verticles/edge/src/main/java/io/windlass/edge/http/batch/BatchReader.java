@@ -38,22 +38,17 @@ public record BatchReader(String member, RequestReader item, BatchLimits limits)
      * malformed.
      */
     public Optional<Malformed> read(byte[] body, Items items) {
-        Read<Items> read =
-                JsonReader.read(
-                        body,
-                        in -> {
-                            items(in, items);
-                            return items;
-                        });
+        Read<Items> read = JsonReader.read(body, in -> {
+            items(in, items);
+            return items;
+        });
         return read instanceof Read.Bad<Items> bad ? Optional.of(bad.why()) : Optional.empty();
     }
 
     /** Parses one NDJSON line. */
     BatchItem line(BatchContext context, byte[] line) {
         Read<BatchItem> read = JsonReader.read(line, in -> item.item(context, in));
-        return read instanceof Read.Bad<BatchItem> bad
-                ? bad(bad.why())
-                : ((Read.Good<BatchItem>) read).value();
+        return read instanceof Read.Bad<BatchItem> bad ? bad(bad.why()) : ((Read.Good<BatchItem>) read).value();
     }
 
     /** The item of a line that is too long to be read. */
@@ -91,23 +86,15 @@ public record BatchReader(String member, RequestReader item, BatchLimits limits)
         }
         while (in.nextElement()) {
             if (items.count() == limits.itemsMax()) {
-                throw new JsonReader.Refused(
-                        new Malformed(
-                                ProblemKind.BATCH_TOO_LARGE,
-                                member,
-                                member + " may have " + limits.itemsMax() + " items"));
+                throw new JsonReader.Refused(new Malformed(
+                        ProblemKind.BATCH_TOO_LARGE, member, member + " may have " + limits.itemsMax() + " items"));
             }
             if (in.isObject()) {
                 items.add(in);
             } else {
                 in.value();
                 in.takeTrouble();
-                items.add(
-                        bad(
-                                new Malformed(
-                                        JsonReader.MALFORMED,
-                                        "",
-                                        "an item must be a JSON object")));
+                items.add(bad(new Malformed(JsonReader.MALFORMED, "", "an item must be a JSON object")));
             }
         }
     }

@@ -54,46 +54,40 @@ public final class BatchResults {
 
     /** Renders all results as one JSON object. */
     public Buffer json(List<BatchItem> items, List<Reply> replies) {
-        return write(
-                items.size(),
-                out -> {
-                    out.writeStartObject();
-                    out.writeFieldName(RESULTS);
-                    out.writeStartArray();
-                    for (int i = 0; i < items.size(); i++) {
-                        result(out, items.get(i), replies.get(i));
-                    }
-                    out.writeEndArray();
-                    out.writeEndObject();
-                });
+        return write(items.size(), out -> {
+            out.writeStartObject();
+            out.writeFieldName(RESULTS);
+            out.writeStartArray();
+            for (int i = 0; i < items.size(); i++) {
+                result(out, items.get(i), replies.get(i));
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        });
     }
 
     /** Renders the results of packed commands as one JSON object. */
     public Buffer json(ItemPacker<?> items) {
-        return write(
-                items.count(),
-                out -> {
-                    out.writeStartObject();
-                    out.writeFieldName(RESULTS);
-                    out.writeStartArray();
-                    for (int i = 0; i < items.count(); i++) {
-                        result(out, items, i);
-                    }
-                    out.writeEndArray();
-                    out.writeEndObject();
-                });
+        return write(items.count(), out -> {
+            out.writeStartObject();
+            out.writeFieldName(RESULTS);
+            out.writeStartArray();
+            for (int i = 0; i < items.count(); i++) {
+                result(out, items, i);
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        });
     }
 
     /** Renders the results as NDJSON. */
     Buffer lines(List<BatchItem> items, List<Reply> replies) {
-        return write(
-                items.size(),
-                out -> {
-                    for (int i = 0; i < items.size(); i++) {
-                        result(out, items.get(i), replies.get(i));
-                        out.writeRaw('\n');
-                    }
-                });
+        return write(items.size(), out -> {
+            for (int i = 0; i < items.size(); i++) {
+                result(out, items.get(i), replies.get(i));
+                out.writeRaw('\n');
+            }
+        });
     }
 
     private void result(JsonGenerator out, ItemPacker<?> items, int index) throws IOException {
@@ -147,8 +141,7 @@ public final class BatchResults {
         }
     }
 
-    private static void rest(JsonGenerator out, Answer answer, boolean isReplayed)
-            throws IOException {
+    private static void rest(JsonGenerator out, Answer answer, boolean isReplayed) throws IOException {
         if (isReplayed) {
             out.writeFieldName(REPLAYED);
             out.writeBoolean(true);
@@ -159,8 +152,7 @@ public final class BatchResults {
             out.writeString(ProblemKind.NOT_EXECUTED);
         }
         // The code alone does not tell memory from disk, nor that the id is still free.
-        if (answer instanceof Unavailable full
-                && full.reason() == Unavailable.Reason.STORAGE_FULL) {
+        if (answer instanceof Unavailable full && full.reason() == Unavailable.Reason.STORAGE_FULL) {
             out.writeStringField(OUTCOME.getValue(), ProblemKind.NOT_EXECUTED);
             out.writeStringField("detail", full.detail());
         }
@@ -187,8 +179,7 @@ public final class BatchResults {
         }
     }
 
-    private static void status(JsonGenerator out, SerializedString word, int http)
-            throws IOException {
+    private static void status(JsonGenerator out, SerializedString word, int http) throws IOException {
         out.writeFieldName(STATUS);
         out.writeString(word);
         out.writeFieldName(HTTP_STATUS);

@@ -75,11 +75,7 @@ final class LineExchange implements LineSplitter.Receiver {
         }
     }
 
-    LineExchange(
-            HttpBatchHandler<?> handler,
-            HttpServerRequest request,
-            BatchContext context,
-            long startNanos) {
+    LineExchange(HttpBatchHandler<?> handler, HttpServerRequest request, BatchContext context, long startNanos) {
         this.batch = handler.batch();
         this.meter = handler.meter();
         this.request = request;
@@ -97,9 +93,7 @@ final class LineExchange implements LineSplitter.Receiver {
         }
         long bytesMax = (long) limits.linesMax() * (limits.lineBytesMax() + 2);
         return BodyCollector.announcedBytes(request) > bytesMax
-                ? Optional.of(
-                        Problem.of(
-                                ProblemKind.BODY_TOO_LARGE, "a stream has fewer and shorter lines"))
+                ? Optional.of(Problem.of(ProblemKind.BODY_TOO_LARGE, "a stream has fewer and shorter lines"))
                 : BodyCollector.unexpected(request);
     }
 
@@ -108,8 +102,7 @@ final class LineExchange implements LineSplitter.Receiver {
             response.writeContinue();
         }
         response.setChunked(true).putHeader(HttpHeaders.CONTENT_TYPE, MediaTypes.LINES);
-        response.setWriteQueueMaxSize(WRITE_QUEUE_BYTES)
-                .drainHandler(drained -> applyBackPressure());
+        response.setWriteQueueMaxSize(WRITE_QUEUE_BYTES).drainHandler(drained -> applyBackPressure());
         // If the client disconnects, its lines still execute and the results are dropped.
         response.exceptionHandler(gone -> {});
         request.exceptionHandler(gone -> {});
@@ -197,16 +190,14 @@ final class LineExchange implements LineSplitter.Receiver {
     }
 
     private void send() {
-        while (!unsent.isEmpty() && delayed.filter(part -> part.replies.isEmpty()).isEmpty()) {
+        while (!unsent.isEmpty()
+                && delayed.filter(part -> part.replies.isEmpty()).isEmpty()) {
             Part part = unsent.remove();
-            boolean isSent =
-                    batch.call(
-                            part.items,
-                            replies -> {
-                                part.replies = Optional.of(replies);
-                                send();
-                                write();
-                            });
+            boolean isSent = batch.call(part.items, replies -> {
+                part.replies = Optional.of(replies);
+                send();
+                write();
+            });
             delayed = isSent ? Optional.empty() : Optional.of(part);
         }
     }

@@ -7,8 +7,7 @@ import io.windlass.edge.request.ItemPacker;
 import java.io.IOException;
 
 /** A batch whose items are packed commands. */
-record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items)
-        implements ReadBatch, BatchReader.Items {
+record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items) implements ReadBatch, BatchReader.Items {
     @Override
     public void add(JsonValues in) throws IOException {
         items.add(in);

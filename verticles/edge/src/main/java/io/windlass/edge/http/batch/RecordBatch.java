@@ -40,12 +40,10 @@ final class RecordBatch implements ReadBatch, BatchReader.Items {
 
     @Override
     public void call(Runnable onDone) {
-        endpoint.call(
-                items,
-                all -> {
-                    replies = all;
-                    onDone.run();
-                });
+        endpoint.call(items, all -> {
+            replies = all;
+            onDone.run();
+        });
     }
 
     @Override

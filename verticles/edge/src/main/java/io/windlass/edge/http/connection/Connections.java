@@ -79,8 +79,7 @@ public final class Connections {
         long stalledNanos(Channel channel, long nowNanos) {
             ChannelOutboundBuffer unread = channel.unsafe().outboundBuffer();
             Object first = unread == null ? null : unread.current();
-            long place =
-                    first == null ? 0 : System.identityHashCode(first) + unread.currentProgress();
+            long place = first == null ? 0 : System.identityHashCode(first) + unread.currentProgress();
             if (place == 0 || place != unreadPlace) {
                 unreadPlace = place;
                 readNanos = nowNanos;
@@ -146,10 +145,7 @@ public final class Connections {
             state.isIdle = true;
             state.sinceNanos = nowNanos;
         } else {
-            closeAfter(
-                    times.idle(),
-                    state.stalledNanos(HttpGate.channel(connection), nowNanos),
-                    connection);
+            closeAfter(times.idle(), state.stalledNanos(HttpGate.channel(connection), nowNanos), connection);
         }
     }
 
@@ -200,8 +196,7 @@ public final class Connections {
             String address = state.address;
             channel.closeFuture().addListener(gone -> open.closed(address));
         }
-        channel.pipeline()
-                .addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
+        channel.pipeline().addFirst(new IdleStateHandler(times.idle().toNanos(), 0, 0, TimeUnit.NANOSECONDS));
         Optional<Caller> caller = HttpGate.callerOf(request.connection());
         request.toWebSocket()
                 .map(socket -> keep(new TextSocket(socket, channel, queueBytes), channel, caller))
@@ -212,22 +207,16 @@ public final class Connections {
     /** Pings a socket for as long as it is open. */
     private TextSocket keep(TextSocket socket, Channel channel, Optional<Caller> caller) {
         FinishedHandshake.release(channel);
-        long millis =
-                Math.min(
-                        PushConnection.HEARTBEAT_MILLIS,
-                        Math.max(1, times.idle().toMillis() / PINGS_PER_TIMEOUT));
-        var pings =
-                channel.eventLoop()
-                        .scheduleAtFixedRate(socket::ping, millis, millis, TimeUnit.MILLISECONDS);
+        long millis = Math.min(
+                PushConnection.HEARTBEAT_MILLIS, Math.max(1, times.idle().toMillis() / PINGS_PER_TIMEOUT));
+        var pings = channel.eventLoop().scheduleAtFixedRate(socket::ping, millis, millis, TimeUnit.MILLISECONDS);
         SocketLease lease = new SocketLease(socket, caller, callers);
         socket.intercept(lease::takes);
         sockets.put(socket, lease);
-        channel.closeFuture()
-                .addListener(
-                        gone -> {
-                            pings.cancel(false);
-                            sockets.remove(socket);
-                        });
+        channel.closeFuture().addListener(gone -> {
+            pings.cancel(false);
+            sockets.remove(socket);
+        });
         return socket;
     }
 

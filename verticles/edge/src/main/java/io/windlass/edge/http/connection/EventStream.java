@@ -39,19 +39,17 @@ public final class EventStream implements PushConnection {
     /** Sets the headers of the response, which begins with the first write. */
     public EventStream(HttpServerRequest request) {
         this.request = request;
-        this.response =
-                request.response()
-                        .setChunked(true)
-                        .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)
-                        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+        this.response = request.response()
+                .setChunked(true)
+                .putHeader(HttpHeaders.CONTENT_TYPE, MEDIA_TYPE)
+                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
     }
 
     /**
      * Appends an event with an id for each document, for a later {@link #write} to any number of
      * clients.
      */
-    public static void render(
-            Buffer out, List<? extends Document> documents, Function<Document, String> id) {
+    public static void render(Buffer out, List<? extends Document> documents, Function<Document, String> id) {
         JsonWriter.writeAll(out, documents, one -> "id: " + id.apply(one) + "\n" + DATA, END);
     }
 
@@ -61,12 +59,11 @@ public final class EventStream implements PushConnection {
         long heartbeats = vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> heartbeat());
         Attribute<EventStream> open = HttpGate.channel(request.connection()).attr(OPEN);
         open.set(this);
-        onClose =
-                () -> {
-                    open.set(null);
-                    vertx.cancelTimer(heartbeats);
-                    whenClosed.run();
-                };
+        onClose = () -> {
+            open.set(null);
+            vertx.cancelTimer(heartbeats);
+            whenClosed.run();
+        };
         response.exceptionHandler(trouble -> {});
         this.onDrain = onDrain;
         response.drainHandler(any -> drained());
@@ -76,8 +73,7 @@ public final class EventStream implements PushConnection {
 
     /** Ends the stream on {@code connection} with its last chunk, if there is one. */
     static void endOn(HttpConnection connection) {
-        Optional.ofNullable(HttpGate.channel(connection).attr(OPEN).get())
-                .ifPresent(EventStream::fail);
+        Optional.ofNullable(HttpGate.channel(connection).attr(OPEN).get()).ifPresent(EventStream::fail);
     }
 
     /** Writes an empty comment, which also gives the client a response before the first event. */
@@ -104,12 +100,10 @@ public final class EventStream implements PushConnection {
         if (!isClosed && events.length() > 0) {
             int bytes = events.length();
             unwrittenBytes += bytes;
-            response.write(events)
-                    .onSuccess(
-                            written -> {
-                                unwrittenBytes -= bytes;
-                                drained();
-                            });
+            response.write(events).onSuccess(written -> {
+                unwrittenBytes -= bytes;
+                drained();
+            });
         }
     }
 
@@ -123,8 +117,7 @@ public final class EventStream implements PushConnection {
     @Override
     public boolean isFull() {
         // The write queue of Vert.x counts writes, however large they are.
-        boolean isFull =
-                isClosed || unwrittenBytes > LargeReply.SMALL_BYTES || response.writeQueueFull();
+        boolean isFull = isClosed || unwrittenBytes > LargeReply.SMALL_BYTES || response.writeQueueFull();
         wasFull |= isFull;
         return isFull;
     }

@@ -66,32 +66,22 @@ record SocketLease(TextSocket socket, Optional<Caller> caller, Callers callers) 
         if (socket.isFull()) {
             return;
         }
-        socket.send(
-                JsonWriter.write(
-                                out -> {
-                                    out.text("op", isRenewed ? "renewed" : "error");
-                                    if (members.get("id") instanceof String id) {
-                                        out.text("id", id);
-                                    }
-                                    if (!isRenewed) {
-                                        out.text(
-                                                "code",
-                                                (next.isEmpty()
-                                                                ? ProblemKind.UNAUTHENTICATED
-                                                                : ProblemKind.FORBIDDEN)
-                                                        .code());
-                                        out.text(
-                                                "detail",
-                                                "access_token must be valid and have the rights"
-                                                        + " that opened the socket");
-                                    } else if (current.expiresAtMillis() != Principal.NEVER) {
-                                        out.text(
-                                                "expires_at",
-                                                Instant.ofEpochMilli(current.expiresAtMillis())
-                                                        .toString());
-                                    }
-                                })
-                        .getBytes());
+        socket.send(JsonWriter.write(out -> {
+                    out.text("op", isRenewed ? "renewed" : "error");
+                    if (members.get("id") instanceof String id) {
+                        out.text("id", id);
+                    }
+                    if (!isRenewed) {
+                        out.text("code", (next.isEmpty() ? ProblemKind.UNAUTHENTICATED : ProblemKind.FORBIDDEN).code());
+                        out.text(
+                                "detail", "access_token must be valid and have the rights" + " that opened the socket");
+                    } else if (current.expiresAtMillis() != Principal.NEVER) {
+                        out.text(
+                                "expires_at",
+                                Instant.ofEpochMilli(current.expiresAtMillis()).toString());
+                    }
+                })
+                .getBytes());
         socket.flush();
     }
 }

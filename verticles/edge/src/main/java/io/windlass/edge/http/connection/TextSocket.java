@@ -72,25 +72,23 @@ public final class TextSocket implements PushConnection {
     public void begin(Runnable whenDrained, Runnable onClose) {
         onDrain = whenDrained;
         socket.exceptionHandler(trouble -> {});
-        socket.closeHandler(
-                gone -> {
-                    isClosed = true;
-                    waiting.release();
-                    waiting = Unpooled.EMPTY_BUFFER;
-                    onClose.run();
-                });
+        socket.closeHandler(gone -> {
+            isClosed = true;
+            waiting.release();
+            waiting = Unpooled.EMPTY_BUFFER;
+            onClose.run();
+        });
     }
 
     /**
      * Passes each text message on; a binary one or one above {@code bytesMax} closes the socket.
      */
     public void read(int bytesMax, Consumer<byte[]> onMessage) {
-        Consumer<byte[]> unlessTaken =
-                message -> {
-                    if (!interceptor.test(message)) {
-                        onMessage.accept(message);
-                    }
-                };
+        Consumer<byte[]> unlessTaken = message -> {
+            if (!interceptor.test(message)) {
+                onMessage.accept(message);
+            }
+        };
         socket.frameHandler(frame -> read(frame, bytesMax, unlessTaken));
     }
 

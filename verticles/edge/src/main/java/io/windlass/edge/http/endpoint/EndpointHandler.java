@@ -43,12 +43,7 @@ public record EndpointHandler<S>(
         implements HttpHandler {
 
     public static <S> EndpointHandler<S> of(
-            Feature<S> feature,
-            Endpoint<S> endpoint,
-            Service service,
-            SharedHttp shared,
-            HeavyWork heavy,
-            int max) {
+            Feature<S> feature, Endpoint<S> endpoint, Service service, SharedHttp shared, HeavyWork heavy, int max) {
         return new EndpointHandler<>(
                 EndpointCall.of(feature, endpoint, service),
                 new HttpGate(shared.callers()),
@@ -82,8 +77,7 @@ public record EndpointHandler<S>(
                 || (request.method().equals(HttpMethod.DELETE)
                         && (request.headers().contains(HttpHeaders.CONTENT_LENGTH)
                                 || request.headers().contains(HttpHeaders.TRANSFER_ENCODING))
-                        && call.endpoint().fields().stream()
-                                .anyMatch(field -> field.place() == Field.Place.QUERY));
+                        && call.endpoint().fields().stream().anyMatch(field -> field.place() == Field.Place.QUERY));
     }
 
     boolean hasBody() {

@@ -27,8 +27,7 @@ import java.util.function.Consumer;
  * <p>Used on the connection's event loop.
  */
 final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
-    private static final CharSequence IDEMPOTENCY_KEY =
-            HttpHeaders.createOptimized("Idempotency-Key");
+    private static final CharSequence IDEMPOTENCY_KEY = HttpHeaders.createOptimized("Idempotency-Key");
 
     private final EndpointHandler<?> handler;
     private final EndpointCall<?> call;
@@ -37,11 +36,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     private final ReplySender sender;
     private Optional<Caller> caller = Optional.empty();
 
-    Exchange(
-            EndpointHandler<?> handler,
-            HttpServerRequest request,
-            List<String> path,
-            long startNanos) {
+    Exchange(EndpointHandler<?> handler, HttpServerRequest request, List<String> path, long startNanos) {
         this.handler = handler;
         this.call = handler.call();
         this.request = request;
@@ -74,7 +69,8 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     @Override
     public void accept(Reply reply) {
         // A long poll can outlast the credentials that began it.
-        if (call.endpoint().access() == Endpoint.Scope.READ && !caller.orElseThrow().isValid()) {
+        if (call.endpoint().access() == Endpoint.Scope.READ
+                && !caller.orElseThrow().isValid()) {
             sender.send(Gate.ENDED);
             return;
         }
@@ -99,16 +95,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
                 return;
             }
             handler.heavy()
-                    .run(
-                            bytes.length,
-                            () ->
-                                    call.reader()
-                                            .read(
-                                                    known.principal(),
-                                                    path,
-                                                    parameters,
-                                                    bytes,
-                                                    header))
+                    .run(bytes.length, () -> call.reader().read(known.principal(), path, parameters, bytes, header))
                     .onSuccess(this::serve)
                     .onFailure(sender::fail);
         } catch (RuntimeException | Error bug) {
@@ -133,8 +120,6 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         if (call.reader().isReading()) {
             return Optional.ofNullable(request.headers().get(Responder.POSITION));
         }
-        return call.reader().hasId()
-                ? Optional.ofNullable(request.headers().get(IDEMPOTENCY_KEY))
-                : Optional.empty();
+        return call.reader().hasId() ? Optional.ofNullable(request.headers().get(IDEMPOTENCY_KEY)) : Optional.empty();
     }
 }

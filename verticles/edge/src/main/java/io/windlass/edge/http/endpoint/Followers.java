@@ -49,14 +49,8 @@ final class Followers {
      *
      * @param isBusy whether the caller's last page was large
      */
-    void ask(
-            ListPages pages,
-            String query,
-            boolean isBusy,
-            Consumer<ListedRows> onPage,
-            Consumer<Problem> onTrouble) {
-        String key =
-                pages.caller().tenant() + pages.call().endpoint().path() + pages.path() + query;
+    void ask(ListPages pages, String query, boolean isBusy, Consumer<ListedRows> onPage, Consumer<Problem> onTrouble) {
+        String key = pages.caller().tenant() + pages.call().endpoint().path() + pages.path() + query;
         ListedRows known = recent.get(key);
         if (known != null) {
             turns.add(() -> onPage.accept(known));
@@ -94,14 +88,10 @@ final class Followers {
 
     void rest(long millis, Runnable then) {
         resting++;
-        Vertx.currentContext()
-                .owner()
-                .setTimer(
-                        millis,
-                        timer -> {
-                            resting--;
-                            then.run();
-                        });
+        Vertx.currentContext().owner().setTimer(millis, timer -> {
+            resting--;
+            then.run();
+        });
     }
 
     private void arrived(String key, ListedRows page) {

@@ -22,11 +22,7 @@ import java.util.stream.Collectors;
  * @param seen the caller's {@code Windlass-Position}, if it sent one
  */
 public record ListPages(
-        EndpointCall<?> call,
-        ListedRows.Shape shape,
-        Caller caller,
-        List<String> path,
-        Optional<String> seen) {
+        EndpointCall<?> call, ListedRows.Shape shape, Caller caller, List<String> path, Optional<String> seen) {
     private static final byte[] NO_BODY = {};
     private static final String LIMIT = "limit";
 
@@ -41,12 +37,8 @@ public record ListPages(
 
     /** Returns {@code query} with the bulk page size, if the endpoint accepts it. */
     public String inLongPages(String query) {
-        boolean takesLimit =
-                call.endpoint().fields().stream()
-                        .anyMatch(
-                                field ->
-                                        field.name().equals(LIMIT)
-                                                && field.read(ROWS) instanceof Read.Good<?>);
+        boolean takesLimit = call.endpoint().fields().stream()
+                .anyMatch(field -> field.name().equals(LIMIT) && field.read(ROWS) instanceof Read.Good<?>);
         return takesLimit ? without(query, LIMIT + "=") + LIMIT + "=" + ROWS : query;
     }
 
@@ -60,16 +52,13 @@ public record ListPages(
      * loop.
      */
     public void ask(String query, Receiver receiver, Consumer<Problem> onTrouble) {
-        call.serve(
-                        caller,
-                        call.reader().read(caller.principal(), path, query, NO_BODY, seen),
-                        reply -> {
-                            if (reply.answer() instanceof Answer.Accepted accepted) {
-                                receiver.page(ListedRows.of(shape, accepted.document()), reply);
-                            } else {
-                                onTrouble.accept(Problem.of(reply.answer()));
-                            }
-                        })
+        call.serve(caller, call.reader().read(caller.principal(), path, query, NO_BODY, seen), reply -> {
+                    if (reply.answer() instanceof Answer.Accepted accepted) {
+                        receiver.page(ListedRows.of(shape, accepted.document()), reply);
+                    } else {
+                        onTrouble.accept(Problem.of(reply.answer()));
+                    }
+                })
                 .ifPresent(onTrouble);
     }
 
@@ -94,11 +83,7 @@ public record ListPages(
      * Gets the events after a page that this caller has received. The page has the default length,
      * so that the loop serves other requests in between.
      */
-    public void follow(
-            String query,
-            ListedRows last,
-            Consumer<ListedRows> onPage,
-            Consumer<Problem> onTrouble) {
+    public void follow(String query, ListedRows last, Consumer<ListedRows> onPage, Consumer<Problem> onTrouble) {
         String next = behind(without(query, LIMIT + "="), last.cut());
         boolean isBusy = last.rows().size() >= Followers.ROWS_MIN;
         Followers.here().ask(this, next, isBusy, onPage, onTrouble);

@@ -48,12 +48,10 @@ public final class ListedRows implements PartialWriter {
             return ask.result().members().stream()
                     .filter(member -> member.shape() instanceof Result.Many)
                     .findFirst()
-                    .map(
-                            member ->
-                                    new Shape(
-                                            member.name(),
-                                            columns(((Result.Many) member.shape()).item()),
-                                            ask.result().mediaType()))
+                    .map(member -> new Shape(
+                            member.name(),
+                            columns(((Result.Many) member.shape()).item()),
+                            ask.result().mediaType()))
                     .filter(shape -> isPaginated || shape.columns.containsAll(PointFeature.AXES));
         }
 
@@ -76,8 +74,7 @@ public final class ListedRows implements PartialWriter {
     /** All rows in a format; rendered once, since followers share the page. */
     Future<Buffer> in(RowFormat format, Shape shape, HeavyWork heavy) {
         int bytes = rows.size() * RowFormat.USUAL_ROW_BYTES;
-        return rendered.computeIfAbsent(
-                format, any -> heavy.run(bytes, () -> format.rows(shape, rows)));
+        return rendered.computeIfAbsent(format, any -> heavy.run(bytes, () -> format.rows(shape, rows)));
     }
 
     public List<? extends Document> rows() {

@@ -28,10 +28,7 @@ public final class PollBackoff {
 
     /** Runs an action after the pause. */
     public void after(Runnable action) {
-        long millis =
-                busyPolls > 0
-                        ? BUSY_MILLIS - System.currentTimeMillis() % BUSY_MILLIS
-                        : quietMillis();
+        long millis = busyPolls > 0 ? BUSY_MILLIS - System.currentTimeMillis() % BUSY_MILLIS : quietMillis();
         followers.rest(millis, action);
     }
 

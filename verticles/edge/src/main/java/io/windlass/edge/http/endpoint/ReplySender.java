@@ -20,9 +20,7 @@ record ReplySender(EndpointHandler<?> handler, HttpServerResponse response, long
     void send(Reply reply) {
         if (reply.answer() instanceof Answer.Accepted accepted) {
             JsonWriter.writeUpTo(accepted.document(), LargeReply.SMALL_BYTES)
-                    .ifPresentOrElse(
-                            body -> write(reply, body),
-                            () -> sendLarge(reply, accepted.document()));
+                    .ifPresentOrElse(body -> write(reply, body), () -> sendLarge(reply, accepted.document()));
         } else {
             answered(Responder.send(response, reply));
         }
@@ -37,14 +35,13 @@ record ReplySender(EndpointHandler<?> handler, HttpServerResponse response, long
         handler.heavy()
                 .run(LargeReply.SMALL_BYTES, () -> JsonWriter.write(document))
                 .andThen(rendered -> unread.release())
-                .onSuccess(
-                        body -> {
-                            if (unread.tryHold(body.length())) {
-                                write(reply, body).onComplete(any -> unread.release());
-                            } else {
-                                send(Problem.of(unread.refusal()));
-                            }
-                        })
+                .onSuccess(body -> {
+                    if (unread.tryHold(body.length())) {
+                        write(reply, body).onComplete(any -> unread.release());
+                    } else {
+                        send(Problem.of(unread.refusal()));
+                    }
+                })
                 .onFailure(this::fail);
     }
 

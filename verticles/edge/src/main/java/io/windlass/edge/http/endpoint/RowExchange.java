@@ -67,13 +67,12 @@ final class RowExchange {
         }
         response.exceptionHandler(trouble -> isGone = true);
         response.closeHandler(gone -> isGone = true);
-        ListPages pages =
-                new ListPages(
-                        handler.call(),
-                        shape,
-                        entry.caller(),
-                        path,
-                        Optional.ofNullable(request.headers().get(Responder.POSITION)));
+        ListPages pages = new ListPages(
+                handler.call(),
+                shape,
+                entry.caller(),
+                path,
+                Optional.ofNullable(request.headers().get(Responder.POSITION)));
         String query = firstQuery();
         isOnePage = format != RowFormat.EVENTS && ListPages.hasLimit(query);
         ask(pages, isOnePage ? query : pages.inLongPages(query));
@@ -94,8 +93,7 @@ final class RowExchange {
         if (!isGone) {
             pages.ask(
                     query,
-                    (page, reply) ->
-                            Responder.attempt(response, () -> send(pages, query, page, reply)),
+                    (page, reply) -> Responder.attempt(response, () -> send(pages, query, page, reply)),
                     this::refuse);
         }
     }
@@ -136,8 +134,7 @@ final class RowExchange {
         }
         pauses.polled(page.rows().size());
         page.in(format, shape, handler.heavy().of(Priority.NORMAL))
-                .onSuccess(
-                        text -> Responder.attempt(response, () -> follow(pages, query, page, text)))
+                .onSuccess(text -> Responder.attempt(response, () -> follow(pages, query, page, text)))
                 .onFailure(this::abort);
     }
 
@@ -148,8 +145,7 @@ final class RowExchange {
 
     private void follow(ListPages pages, String query, ListedRows page, Buffer text) {
         events.orElseThrow().write(text);
-        Consumer<ListedRows> onPage =
-                next -> Responder.attempt(response, () -> follow(pages, query, next));
+        Consumer<ListedRows> onPage = next -> Responder.attempt(response, () -> follow(pages, query, next));
         Runnable more = () -> pages.follow(query, page, onPage, this::refuse);
         whenWritable(page.cursor().isPresent() ? more : () -> pauses.after(more));
     }
@@ -173,10 +169,7 @@ final class RowExchange {
         if (!reply.positions().isEmpty()) {
             response.headers().add(Responder.POSITION, reply.position());
         }
-        next.ifPresent(
-                query ->
-                        response.putHeader(
-                                "Link", "<" + request.path() + "?" + query + ">; rel=\"next\""));
+        next.ifPresent(query -> response.putHeader("Link", "<" + request.path() + "?" + query + ">; rel=\"next\""));
         if (format == RowFormat.EVENTS) {
             EventStream stream = new EventStream(request);
             events = Optional.of(stream);

@@ -35,9 +35,7 @@ enum RowFormat {
         }
 
         private static Buffer line(List<String> cells) {
-            return Buffer.buffer(
-                    cells.stream().map(TableCells::quoted).collect(Collectors.joining(","))
-                            + "\r\n");
+            return Buffer.buffer(cells.stream().map(TableCells::quoted).collect(Collectors.joining(",")) + "\r\n");
         }
     },
     /** A GeoJSON collection of points (RFC 7946). */
@@ -124,11 +122,8 @@ enum RowFormat {
      */
     static Optional<RowFormat> of(HttpServerRequest request, ListedRows.Shape shape) {
         String accept = request.headers().get(HttpHeaders.ACCEPT);
-        String wanted =
-                accept == null ? "" : accept.split("[,;]", 2)[0].strip().toLowerCase(Locale.ROOT);
-        return wanted.equals(JSON)
-                ? Optional.empty()
-                : named(wanted, shape).or(() -> named(shape.mediaType(), shape));
+        String wanted = accept == null ? "" : accept.split("[,;]", 2)[0].strip().toLowerCase(Locale.ROOT);
+        return wanted.equals(JSON) ? Optional.empty() : named(wanted, shape).or(() -> named(shape.mediaType(), shape));
     }
 
     private static Optional<RowFormat> named(String name, ListedRows.Shape shape) {

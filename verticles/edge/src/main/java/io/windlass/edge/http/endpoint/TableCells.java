@@ -24,7 +24,9 @@ final class TableCells implements DocumentWriter {
     static List<String> of(List<String> columns, Document row) {
         TableCells cells = new TableCells();
         row.write(cells);
-        return columns.stream().map(column -> cells.cells.getOrDefault(column, "")).toList();
+        return columns.stream()
+                .map(column -> cells.cells.getOrDefault(column, ""))
+                .toList();
     }
 
     /** Quotes and escapes a cell if CSV requires it. */
@@ -35,10 +37,9 @@ final class TableCells implements DocumentWriter {
 
     @Override
     public void text(String name, String value) {
-        boolean isFormula =
-                !value.isEmpty()
-                        && FORMULA_STARTS.indexOf(value.charAt(0)) >= 0
-                        && !NUMBER.matcher(value).matches();
+        boolean isFormula = !value.isEmpty()
+                && FORMULA_STARTS.indexOf(value.charAt(0)) >= 0
+                && !NUMBER.matcher(value).matches();
         cells.put(name, isFormula ? "'" + value : value);
     }
 

@@ -85,8 +85,7 @@ public final class BodyCollector implements Handler<Buffer> {
         String expected = request.headers().get(HttpHeaders.EXPECT);
         return expected == null || CONTINUE.equalsIgnoreCase(expected)
                 ? Optional.empty()
-                : Optional.of(
-                        Problem.of(ProblemKind.EXPECTATION_FAILED, "remove the header Expect"));
+                : Optional.of(Problem.of(ProblemKind.EXPECTATION_FAILED, "remove the header Expect"));
     }
 
     @Override
@@ -113,13 +112,11 @@ public final class BodyCollector implements Handler<Buffer> {
         long announced = announcedBytes(request);
         int bytes = announced > 0 ? (int) announced : limit.bytesMax();
         if (!limit.room().tryAcquire(bytes)) {
-            refuse(
-                    Problem.of(
-                            new Unavailable(
-                                    Unavailable.Reason.OVERLOADED,
-                                    "too many large requests: send the same one again;"
-                                            + " if it lasts, "
-                                            + limit.room().shortage())));
+            refuse(Problem.of(new Unavailable(
+                    Unavailable.Reason.OVERLOADED,
+                    "too many large requests: send the same one again;"
+                            + " if it lasts, "
+                            + limit.room().shortage())));
             return false;
         }
         reservedBytes = bytes;

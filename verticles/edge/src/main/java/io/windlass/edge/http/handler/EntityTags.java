@@ -32,10 +32,8 @@ public final class EntityTags {
     public static Optional<String> condition(HttpServerRequest request) {
         MultiMap headers = request.headers();
         return headers.contains(HttpHeaders.IF_MATCH) || headers.contains(HttpHeaders.IF_NONE_MATCH)
-                ? Optional.of(
-                        Preconditions.condition(
-                                headers.getAll(HttpHeaders.IF_MATCH),
-                                headers.getAll(HttpHeaders.IF_NONE_MATCH)))
+                ? Optional.of(Preconditions.condition(
+                        headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH)))
                 : Optional.empty();
     }
 

@@ -27,30 +27,17 @@ import java.util.Set;
 public final class ForeignPages {
     private static final CharSequence SITE = HttpHeaders.createOptimized("Sec-Fetch-Site");
     private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
-    private static final Set<HttpMethod> READING =
-            Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
+    private static final Set<HttpMethod> READING = Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);
     private static final int PREFLIGHT_SECONDS = 600;
 
     private final Callers callers;
     private final List<String> origins;
 
     /** Allows every origin, and no cookies: {@link #admit} chooses the requests that it sees. */
-    private final CorsHandler cors =
-            CorsHandler.create()
-                    .allowedMethods(
-                            Set.of(
-                                    HttpMethod.GET,
-                                    HttpMethod.POST,
-                                    HttpMethod.PUT,
-                                    HttpMethod.DELETE))
-                    .exposedHeaders(
-                            Set.of(
-                                    Freshness.HEADER,
-                                    "Idempotency-Replayed",
-                                    "Retry-After",
-                                    "Link",
-                                    "ETag"))
-                    .maxAgeSeconds(PREFLIGHT_SECONDS);
+    private final CorsHandler cors = CorsHandler.create()
+            .allowedMethods(Set.of(HttpMethod.GET, HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE))
+            .exposedHeaders(Set.of(Freshness.HEADER, "Idempotency-Replayed", "Retry-After", "Link", "ETag"))
+            .maxAgeSeconds(PREFLIGHT_SECONDS);
 
     ForeignPages(Callers callers, List<String> origins) {
         this.callers = callers;
@@ -59,7 +46,8 @@ public final class ForeignPages {
 
     /** Whether a browser has sent the request. */
     static boolean isOfBrowser(HttpServerRequest request) {
-        return request.headers().contains(HttpHeaders.ORIGIN) || request.headers().contains(SITE);
+        return request.headers().contains(HttpHeaders.ORIGIN)
+                || request.headers().contains(SITE);
     }
 
     /** Passes the request on to the next route, answers its preflight, or returns a problem. */
@@ -67,9 +55,8 @@ public final class ForeignPages {
         HttpServerRequest request = context.request();
         String origin = request.headers().get(HttpHeaders.ORIGIN);
         Credentials credentials = Responder.authorization(request);
-        boolean isPreflight =
-                request.method().equals(HttpMethod.OPTIONS)
-                        && request.headers().contains(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD);
+        boolean isPreflight = request.method().equals(HttpMethod.OPTIONS)
+                && request.headers().contains(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD);
         if (!isForeign(request)) {
             context.next();
         } else if ((origin != null && origins.contains(origin))
@@ -100,11 +87,8 @@ public final class ForeignPages {
 
     /** Returns a problem for a cross-site read that {@link #admit} has not allowed by CORS. */
     public static Optional<Problem> readRefusal(HttpServerRequest request) {
-        boolean isAllowed =
-                !request.headers().contains(HttpHeaders.ORIGIN)
-                        || request.response()
-                                .headers()
-                                .contains(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN);
+        boolean isAllowed = !request.headers().contains(HttpHeaders.ORIGIN)
+                || request.response().headers().contains(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN);
         return isAllowed || !isForeign(request) ? Optional.empty() : problem();
     }
 
@@ -119,11 +103,10 @@ public final class ForeignPages {
     }
 
     private static Optional<Problem> problem() {
-        return Optional.of(
-                Problem.of(
-                        ProblemKind.FORBIDDEN,
-                        "the request comes from a web page of another site: give it a token"
-                                + " from POST /v1/tokens, list the site in http.origins, or"
-                                + " send the request from a program"));
+        return Optional.of(Problem.of(
+                ProblemKind.FORBIDDEN,
+                "the request comes from a web page of another site: give it a token"
+                        + " from POST /v1/tokens, list the site in http.origins, or"
+                        + " send the request from a program"));
     }
 }

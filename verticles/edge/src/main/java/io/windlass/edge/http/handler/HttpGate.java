@@ -20,9 +20,7 @@ import java.util.Optional;
 public final class HttpGate {
     private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf("windlass-caller");
     private static final Problem STARTING =
-            Problem.of(
-                    new Unavailable(
-                            Unavailable.Reason.STARTING, "the node has not loaded its keys yet"));
+            Problem.of(new Unavailable(Unavailable.Reason.STARTING, "the node has not loaded its keys yet"));
 
     private final Callers callers;
 
@@ -51,12 +49,11 @@ public final class HttpGate {
                 && (credentials.hasToken() || credentials.authorization().isPresent())) {
             return new Entry(stranger, Optional.of(STARTING));
         }
-        callers.refused().add(RefusedCredentials.Port.HTTP, request.remoteAddress().hostAddress());
+        callers.refused()
+                .add(RefusedCredentials.Port.HTTP, request.remoteAddress().hostAddress());
         String why = callers.refusal(credentials);
         return new Entry(
-                stranger,
-                Gate.checkRate(stranger)
-                        .or(() -> Optional.of(Problem.of(ProblemKind.UNAUTHENTICATED, why))));
+                stranger, Gate.checkRate(stranger).or(() -> Optional.of(Problem.of(ProblemKind.UNAUTHENTICATED, why))));
     }
 
     /**
@@ -68,9 +65,7 @@ public final class HttpGate {
         Caller caller = entry.caller;
         Optional<Problem> why = entry.refusal;
         if (why.isEmpty() && !caller.reach().places().isEmpty()) {
-            why =
-                    Gate.refuse(
-                            caller, request.path(), request.query() == null ? "" : request.query());
+            why = Gate.refuse(caller, request.path(), request.query() == null ? "" : request.query());
         }
         return new Entry(caller, why.isPresent() ? why : Gate.refuse(caller, permission));
     }

@@ -55,18 +55,16 @@ public final class HttpMeters {
         private final String endpoint;
         private final Published node;
         private final Counter early;
-        private final AtomicReferenceArray<LongAdder> counts =
-                new AtomicReferenceArray<>(STATUS_MAX);
+        private final AtomicReferenceArray<LongAdder> counts = new AtomicReferenceArray<>(STATUS_MAX);
         private volatile Optional<Timer> timer = Optional.empty();
 
         EndpointMeter(MeterRegistry registry, String endpoint, Published node) {
             this.registry = registry;
             this.endpoint = endpoint;
             this.node = node;
-            this.early =
-                    Counter.builder("windlass.http.early")
-                            .description("Requests refused because the node was starting")
-                            .register(registry);
+            this.early = Counter.builder("windlass.http.early")
+                    .description("Requests refused because the node was starting")
+                    .register(registry);
         }
 
         /**
@@ -74,14 +72,10 @@ public final class HttpMeters {
          */
         private Timer timer() {
             if (timer.isEmpty()) {
-                timer =
-                        Optional.of(
-                                AnswerTimes.timer("windlass.http.latency")
-                                        .description(
-                                                "Latency from the request headers to the last"
-                                                        + " byte written")
-                                        .tag("endpoint", endpoint)
-                                        .register(registry));
+                timer = Optional.of(AnswerTimes.timer("windlass.http.latency")
+                        .description("Latency from the request headers to the last" + " byte written")
+                        .tag("endpoint", endpoint)
+                        .register(registry));
             }
             return timer.get();
         }

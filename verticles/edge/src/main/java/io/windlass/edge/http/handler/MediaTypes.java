@@ -10,12 +10,10 @@ import java.util.Locale;
 public final class MediaTypes {
     public static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
     public static final CharSequence LINES = HttpHeaders.createOptimized("application/x-ndjson");
-    public static final CharSequence PROBLEM =
-            HttpHeaders.createOptimized("application/problem+json");
+    public static final CharSequence PROBLEM = HttpHeaders.createOptimized("application/problem+json");
 
     /** The Prometheus text exposition format. */
-    public static final CharSequence METRICS =
-            HttpHeaders.createOptimized("text/plain; version=0.0.4; charset=utf-8");
+    public static final CharSequence METRICS = HttpHeaders.createOptimized("text/plain; version=0.0.4; charset=utf-8");
 
     public static final CharSequence HTML = HttpHeaders.createOptimized("text/html; charset=utf-8");
 

@@ -69,15 +69,13 @@ public final class PathTrie<T> {
                 isLiteral = false;
                 node = node.parameter();
             } else {
-                Invariant.hold(
-                        end > 0 && segment.charAt(end + 1) == ':', "a verb needs ':': " + pattern);
+                Invariant.hold(end > 0 && segment.charAt(end + 1) == ':', "a verb needs ':': " + pattern);
                 isLiteral = false;
                 String verb = segment.substring(end + 2);
                 node = node.verbs.computeIfAbsent(verb, key -> new Node<>());
             }
         }
-        Invariant.hold(
-                node.targets.put(method, target) == null, "declared twice: " + method + pattern);
+        Invariant.hold(node.targets.put(method, target) == null, "declared twice: " + method + pattern);
         if (isLiteral) {
             literalPaths.put(pattern, node);
         }

@@ -21,9 +21,7 @@ public final class Refusals {
             request.response().putHeader(HttpHeaders.ALLOW, allowed);
             return Problem.of(ProblemKind.METHOD_NOT_ALLOWED, "the path takes " + allowed);
         } else if (match instanceof PathTrie.Match.BadEncoding<HttpHandler>) {
-            return Problem.of(
-                    ProblemKind.ofMalformed(QueryString.MALFORMED),
-                    "the path is not percent-encoded UTF-8");
+            return Problem.of(ProblemKind.ofMalformed(QueryString.MALFORMED), "the path is not percent-encoded UTF-8");
         }
         return Problem.of(ProblemKind.NOT_FOUND, "there is nothing at this path");
     }
@@ -40,9 +38,7 @@ public final class Refusals {
                 ? Problem.of(
                         ProblemKind.ofMalformed(QueryString.MALFORMED),
                         "the path or the query is not percent-encoded UTF-8")
-                : Problem.of(
-                        ProblemKind.BAD_REQUEST,
-                        "the request needs a path and a valid header Host");
+                : Problem.of(ProblemKind.BAD_REQUEST, "the request needs a path and a valid header Host");
     }
 
     /** Returns the problem for a body timeout. The unread rest makes the connection unusable. */

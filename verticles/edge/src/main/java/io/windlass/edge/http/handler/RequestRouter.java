@@ -42,24 +42,17 @@ public final class RequestRouter implements Routes {
      * @param origins the sites whose pages may call without a token
      */
     public RequestRouter(
-            Vertx vertx,
-            PathTrie<HttpHandler> endpoints,
-            SharedHttp shared,
-            Service service,
-            List<String> origins) {
+            Vertx vertx, PathTrie<HttpHandler> endpoints, SharedHttp shared, Service service, List<String> origins) {
         this.endpoints = endpoints;
         this.shared = shared;
         this.service = service;
         this.other = shared.meters().ofOthers(service);
         this.foreign = new ForeignPages(shared.callers(), origins);
         this.web = Router.router(vertx);
-        web.route()
-                .useNormalizedPath(false)
-                .handler(
-                        context -> {
-                            context.put(START, System.nanoTime());
-                            foreign.admit(context).ifPresent(problem -> refuse(context, problem));
-                        });
+        web.route().useNormalizedPath(false).handler(context -> {
+            context.put(START, System.nanoTime());
+            foreign.admit(context).ifPresent(problem -> refuse(context, problem));
+        });
         web.route().last().useNormalizedPath(false).handler(this::toEndpoint);
         web.route().failureHandler(this::failed);
         web.errorHandler(400, this::failed).errorHandler(404, this::failed);
@@ -70,50 +63,39 @@ public final class RequestRouter implements Routes {
      */
     @Override
     public void add(String method, String path, HttpHandler handler) {
-        List<String> names = PARAMETER.matcher(path).results().map(one -> one.group(1)).toList();
+        List<String> names =
+                PARAMETER.matcher(path).results().map(one -> one.group(1)).toList();
         boolean isOpenEnded = handler.takesRestOfPath();
-        Route route =
-                isOpenEnded
-                        ? web.routeWithRegex(PARAMETER.matcher(path).replaceAll("(?<$1>.+)"))
-                        : web.route(PARAMETER.matcher(path).replaceAll(":$1"));
-        route.useNormalizedPath(false)
-                .handler(
-                        context -> {
-                            HttpServerRequest request = context.request();
-                            if (!isOpenEnded
-                                    && request.path().endsWith("/") != path.endsWith("/")) {
-                                context.next();
-                            } else if (method(request).equals(method)) {
-                                open(
-                                        request,
-                                        handler,
-                                        names.stream().map(context::pathParam).toList(),
-                                        context.get(START));
-                            } else {
-                                context.put(ALLOWED, allowed(context, Set.of(method))).next();
-                            }
-                        });
+        Route route = isOpenEnded
+                ? web.routeWithRegex(PARAMETER.matcher(path).replaceAll("(?<$1>.+)"))
+                : web.route(PARAMETER.matcher(path).replaceAll(":$1"));
+        route.useNormalizedPath(false).handler(context -> {
+            HttpServerRequest request = context.request();
+            if (!isOpenEnded && request.path().endsWith("/") != path.endsWith("/")) {
+                context.next();
+            } else if (method(request).equals(method)) {
+                open(request, handler, names.stream().map(context::pathParam).toList(), context.get(START));
+            } else {
+                context.put(ALLOWED, allowed(context, Set.of(method))).next();
+            }
+        });
     }
 
     /** Serves a request whose headers were read at {@code startNanos}. */
     public void serve(HttpServerRequest request, long startNanos) {
-        Responder.attempt(
-                request.response(),
-                () -> {
-                    if (!ForeignPages.isOfBrowser(request)
-                            && find(request) instanceof PathTrie.Match.Found<HttpHandler> found) {
-                        open(request, found.target(), found.values(), startNanos);
-                    } else {
-                        web.handle(request);
-                    }
-                });
+        Responder.attempt(request.response(), () -> {
+            if (!ForeignPages.isOfBrowser(request)
+                    && find(request) instanceof PathTrie.Match.Found<HttpHandler> found) {
+                open(request, found.target(), found.values(), startNanos);
+            } else {
+                web.handle(request);
+            }
+        });
     }
 
     /** Answers a request that the parser could not read. */
     public void refuseUnreadable(HttpServerRequest request) {
-        other.answered(
-                Responder.send(request.response(), Refusals.ofUnreadable(request)),
-                System.nanoTime());
+        other.answered(Responder.send(request.response(), Refusals.ofUnreadable(request)), System.nanoTime());
     }
 
     private PathTrie.Match<HttpHandler> find(HttpServerRequest request) {
@@ -123,8 +105,7 @@ public final class RequestRouter implements Routes {
 
     /** Each route for GET takes HEAD as well (RFC 9110, 9.1): Vert.x leaves the body out. */
     private static String method(HttpServerRequest request) {
-        return (request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method())
-                .name();
+        return (request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method()).name();
     }
 
     private void toEndpoint(RoutingContext context) {
@@ -134,17 +115,11 @@ public final class RequestRouter implements Routes {
             open(request, found.target(), found.values(), context.get(START));
             return;
         }
-        Set<String> allowed =
-                allowed(
-                        context,
-                        match instanceof PathTrie.Match.OtherMethod<HttpHandler> known
-                                ? known.allowed()
-                                : Set.of());
+        Set<String> allowed = allowed(
+                context, match instanceof PathTrie.Match.OtherMethod<HttpHandler> known ? known.allowed() : Set.of());
         refuse(
                 context,
-                Refusals.ofPath(
-                        request,
-                        allowed.isEmpty() ? match : new PathTrie.Match.OtherMethod<>(allowed)));
+                Refusals.ofPath(request, allowed.isEmpty() ? match : new PathTrie.Match.OtherMethod<>(allowed)));
     }
 
     private static Set<String> allowed(RoutingContext context, Set<String> more) {
@@ -161,8 +136,7 @@ public final class RequestRouter implements Routes {
         }
     }
 
-    private void open(
-            HttpServerRequest request, HttpHandler handler, List<String> values, long startNanos) {
+    private void open(HttpServerRequest request, HttpHandler handler, List<String> values, long startNanos) {
         handler.timedAs().ifPresent(name -> time(name, request, startNanos));
         handler.open(request, values, startNanos);
     }
@@ -174,7 +148,6 @@ public final class RequestRouter implements Routes {
     }
 
     private void refuse(RoutingContext context, Problem problem) {
-        other.answered(
-                Responder.send(context.response(), problem), context.get(START, System.nanoTime()));
+        other.answered(Responder.send(context.response(), problem), context.get(START, System.nanoTime()));
     }
 }

@@ -17,14 +17,11 @@ import java.util.Optional;
 /** Writes answers to clients, each in one write. Used on the connection's event loop. */
 public final class Responder {
     public static final CharSequence POSITION = HttpHeaders.createOptimized(Freshness.HEADER);
-    private static final CharSequence REPLAYED =
-            HttpHeaders.createOptimized("Idempotency-Replayed");
+    private static final CharSequence REPLAYED = HttpHeaders.createOptimized("Idempotency-Replayed");
     private static final CharSequence TRUE = HttpHeaders.createOptimized("true");
     private static final int UNAUTHORIZED = 401;
-    private static final CharSequence AUTHENTICATE =
-            HttpHeaders.createOptimized("WWW-Authenticate");
-    private static final CharSequence BEARER =
-            HttpHeaders.createOptimized("Bearer realm=\"windlass\"");
+    private static final CharSequence AUTHENTICATE = HttpHeaders.createOptimized("WWW-Authenticate");
+    private static final CharSequence BEARER = HttpHeaders.createOptimized("Bearer realm=\"windlass\"");
 
     private Responder() {}
 
@@ -58,8 +55,7 @@ public final class Responder {
     }
 
     /** Sends a success with its rendered {@code body}; completes when it is written. */
-    public static Future<Void> send(
-            HttpServerResponse response, Reply reply, CharSequence type, Buffer body) {
+    public static Future<Void> send(HttpServerResponse response, Reply reply, CharSequence type, Buffer body) {
         if (response.ended()) {
             return Future.succeededFuture();
         }
@@ -106,16 +102,14 @@ public final class Responder {
      * Sends a body, or its length only if the request was {@code HEAD}. Ignores a disconnected
      * client, and does nothing if the response has already ended.
      */
-    public static void send(
-            HttpServerResponse response, int status, CharSequence type, Buffer body) {
+    public static void send(HttpServerResponse response, int status, CharSequence type, Buffer body) {
         if (response.ended()) {
             return;
         }
         head(response, status, type, body).end(body);
     }
 
-    private static HttpServerResponse head(
-            HttpServerResponse response, int status, CharSequence type, Buffer body) {
+    private static HttpServerResponse head(HttpServerResponse response, int status, CharSequence type, Buffer body) {
         response.setStatusCode(status);
         response.headers()
                 .set(HttpHeaders.CONTENT_TYPE, type)

@@ -43,10 +43,7 @@ public record SharedHttp(
      * @param all the connection count of all ports
      */
     public static SharedHttp of(
-            PrometheusMeterRegistry registry,
-            Callers callers,
-            MemoryPool bodies,
-            OpenConnections all) {
+            PrometheusMeterRegistry registry, Callers callers, MemoryPool bodies, OpenConnections all) {
         OpenConnections connections = all.part();
         Gauge.builder("windlass.http.connections", connections, OpenConnections::count)
                 .description("Open connections of the HTTP port")
@@ -73,15 +70,7 @@ public record SharedHttp(
         List<DescribedHandler> all = new ArrayList<>(more);
         all.addAll(handlers);
         return new SharedHttp(
-                registry,
-                meters,
-                callers,
-                connections,
-                bodies,
-                allBodies,
-                replies,
-                allReplies,
-                List.copyOf(all));
+                registry, meters, callers, connections, bodies, allBodies, replies, allReplies, List.copyOf(all));
     }
 
     /** The memory for the bodies of a feature's requests. */
@@ -93,8 +82,7 @@ public record SharedHttp(
      * Returns a copy that counts large replies in {@code others}, and the wallet's in {@code all}.
      */
     public SharedHttp withReplies(MemoryPool others, MemoryPool all) {
-        return new SharedHttp(
-                registry, meters, callers, connections, bodies, allBodies, others, all, more);
+        return new SharedHttp(registry, meters, callers, connections, bodies, allBodies, others, all, more);
     }
 
     /** The memory for a feature's large replies. */

@@ -16,18 +16,16 @@ final class Common {
     private static final String POSITION_PATTERN = "^[0-9]+:[0-9]+(,[0-9]+:[0-9]+)*$";
 
     /** Descriptions of a problem's string members. */
-    private static final Map<String, String> TEXTS =
-            new TreeMap<>(
-                    Map.of(
-                            "type", "The path of the page that documents the error code.",
-                            "title", "A human-readable summary of the error.",
-                            "detail", "A human-readable explanation of this occurrence.",
-                            "code", "The error code; later versions may add codes.",
-                            "instance", "The path of the affected resource.",
-                            "position", "The log position of the refusal.",
-                            "transaction_id", "The id of the transfer that was refused.",
-                            "available", "The funds available in the debited account.",
-                            "requested", "The requested amount."));
+    private static final Map<String, String> TEXTS = new TreeMap<>(Map.of(
+            "type", "The path of the page that documents the error code.",
+            "title", "A human-readable summary of the error.",
+            "detail", "A human-readable explanation of this occurrence.",
+            "code", "The error code; later versions may add codes.",
+            "instance", "The path of the affected resource.",
+            "position", "The log position of the refusal.",
+            "transaction_id", "The id of the transfer that was refused.",
+            "available", "The funds available in the debited account.",
+            "requested", "The requested amount."));
 
     private Common() {}
 
@@ -43,8 +41,7 @@ final class Common {
         headers.putObject(POSITION)
                 .put(
                         "description",
-                        "The newest position the answer depends on; of a batch the"
-                                + " highest of each partition.")
+                        "The newest position the answer depends on; of a batch the" + " highest of each partition.")
                 .putObject("schema")
                 .put("type", "string")
                 .put("pattern", POSITION_PATTERN)
@@ -53,8 +50,7 @@ final class Common {
         headers.putObject(REPLAYED)
                 .put(
                         "description",
-                        "Present and true if the idempotency key was used before:"
-                                + " this is the original response.")
+                        "Present and true if the idempotency key was used before:" + " this is the original response.")
                 .putObject("schema")
                 .putArray("enum")
                 .add("true");
@@ -67,11 +63,10 @@ final class Common {
 
     /** The response of one status, with every code it can have. */
     static ObjectNode problem(List<Trouble> troubles) {
-        String description =
-                troubles.stream()
-                        .map(trouble -> "`" + trouble.code() + "`: " + trouble.title())
-                        .distinct()
-                        .collect(Collectors.joining("; "));
+        String description = troubles.stream()
+                .map(trouble -> "`" + trouble.code() + "`: " + trouble.title())
+                .distinct()
+                .collect(Collectors.joining("; "));
         ObjectNode response = Tree.object().put("description", description);
         int status = troubles.get(0).status();
         if (status == 429 || status == 503) {
@@ -88,14 +83,9 @@ final class Common {
     private static void problem(ObjectNode schema) {
         schema.put("type", "object").put("description", "What went wrong (RFC 9457).");
         ObjectNode members = schema.putObject("properties");
-        TEXTS.forEach(
-                (name, description) ->
-                        members.putObject(name)
-                                .put("type", "string")
-                                .put("description", description));
-        members.putObject("status")
-                .put("type", "integer")
-                .put("description", "The status of the response.");
+        TEXTS.forEach((name, description) ->
+                members.putObject(name).put("type", "string").put("description", description));
+        members.putObject("status").put("type", "integer").put("description", "The status of the response.");
         members.putObject("version")
                 .put("type", "integer")
                 .put("format", "int64")
@@ -113,8 +103,7 @@ final class Common {
         parts.putObject("pointer").put("type", "string");
         parts.putObject("detail").put("type", "string");
         ArrayNode required = schema.putArray("required");
-        List.of("type", "title", "status", "detail", "code", "outcome", "retry")
-                .forEach(required::add);
+        List.of("type", "title", "status", "detail", "code", "outcome", "retry").forEach(required::add);
     }
 
     private static void words(ObjectNode schema, String... words) {

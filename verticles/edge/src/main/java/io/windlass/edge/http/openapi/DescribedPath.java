@@ -55,8 +55,7 @@ public record DescribedPath(
      */
     public static DescribedPath of(String tag, String endpoint, String summary) {
         String[] words = endpoint.split(" ", 2);
-        return new DescribedPath(
-                tag, words[0], words[1], summary, OK, JSON, "", List.of(), List.of(), "");
+        return new DescribedPath(tag, words[0], words[1], summary, OK, JSON, "", List.of(), List.of(), "");
     }
 
     /** The path of a page of a feature. */
@@ -66,37 +65,30 @@ public record DescribedPath(
                 .answers(OK, about.answer())
                 .takes(about.body())
                 .may(about.parameters().toArray(String[]::new))
-                .granted(
-                        page.scope()
-                                .map(
-                                        scope ->
-                                                Permission.of(feature.access().system(), scope)
-                                                        .grant())
-                                .orElse(PUBLIC));
+                .granted(page.scope()
+                        .map(scope ->
+                                Permission.of(feature.access().system(), scope).grant())
+                        .orElse(PUBLIC));
     }
 
     /** Returns a copy with another success status and media type. */
     public DescribedPath answers(int otherStatus, String type) {
-        return new DescribedPath(
-                tag, method, path, summary, otherStatus, type, body, needed, others, grant);
+        return new DescribedPath(tag, method, path, summary, otherStatus, type, body, needed, others, grant);
     }
 
     /** Returns a copy that accepts a body of the media type {@code type}. */
     public DescribedPath takes(String type) {
-        return new DescribedPath(
-                tag, method, path, summary, status, answer, type, needed, others, grant);
+        return new DescribedPath(tag, method, path, summary, status, answer, type, needed, others, grant);
     }
 
     /** Returns a copy with the required query parameters {@code names}. */
     public DescribedPath needs(String... names) {
-        return new DescribedPath(
-                tag, method, path, summary, status, answer, body, List.of(names), others, grant);
+        return new DescribedPath(tag, method, path, summary, status, answer, body, List.of(names), others, grant);
     }
 
     /** Returns a copy with the optional query parameters {@code names}. */
     public DescribedPath may(String... names) {
-        return new DescribedPath(
-                tag, method, path, summary, status, answer, body, needed, List.of(names), grant);
+        return new DescribedPath(tag, method, path, summary, status, answer, body, needed, List.of(names), grant);
     }
 
     /** Returns a copy that obeys the header {@code If-Match}. */
@@ -106,14 +98,12 @@ public record DescribedPath(
 
     /** Returns a copy that declares the grant or scope that it needs. */
     public DescribedPath granted(String right) {
-        return new DescribedPath(
-                tag, method, path, summary, status, answer, body, needed, others, right);
+        return new DescribedPath(tag, method, path, summary, status, answer, body, needed, others, right);
     }
 
     /** Returns a copy with another HTTP method. */
     public DescribedPath by(String otherMethod) {
-        return new DescribedPath(
-                tag, otherMethod, path, summary, status, answer, body, needed, others, grant);
+        return new DescribedPath(tag, otherMethod, path, summary, status, answer, body, needed, others, grant);
     }
 
     /** The operation of an OpenAPI document. */
@@ -122,12 +112,9 @@ public record DescribedPath(
         String name = method.toLowerCase(Locale.ROOT) + Names.subject(path);
         operation.put("operationId", name).put("summary", summary).put(OpenApi.GRANT, grant);
         operation.putArray("tags").add(tag);
-        VALUE.matcher(path)
-                .results()
-                .forEach(value -> parameter(operation, "path", value.group(1), true));
+        VALUE.matcher(path).results().forEach(value -> parameter(operation, "path", value.group(1), true));
         needed.forEach(one -> parameter(operation, "query", one, true));
-        others.forEach(
-                one -> parameter(operation, one.equals(IF_MATCH) ? "header" : "query", one, false));
+        others.forEach(one -> parameter(operation, one.equals(IF_MATCH) ? "header" : "query", one, false));
         if (!body.isEmpty()) {
             content(operation.putObject("requestBody"), body);
         }
@@ -137,8 +124,7 @@ public record DescribedPath(
         return operation;
     }
 
-    private static void parameter(
-            ObjectNode operation, String place, String name, boolean isRequired) {
+    private static void parameter(ObjectNode operation, String place, String name, boolean isRequired) {
         ObjectNode parameter = operation.withArray("parameters").addObject();
         parameter.put("name", name).put("in", place).put("required", isRequired);
         parameter.putObject("schema").put("type", "string");

@@ -16,11 +16,10 @@ import java.util.List;
 /** Describes the fields of requests and single values of answers. */
 final class FieldSchema {
     /** Parses numbers into the Java types that fields expect. */
-    private static final ObjectMapper JSON =
-            JsonMapper.builder()
-                    .enable(DeserializationFeature.USE_LONG_FOR_INTS)
-                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                    .build();
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.USE_LONG_FOR_INTS)
+            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .build();
 
     private FieldSchema() {}
 
@@ -43,7 +42,8 @@ final class FieldSchema {
         for (Field<?> field : fields) {
             properties.set(field.name(), of(field));
         }
-        List<Field<?>> required = fields.stream().filter(FieldSchema::isRequired).toList();
+        List<Field<?>> required =
+                fields.stream().filter(FieldSchema::isRequired).toList();
         if (!required.isEmpty()) {
             required.forEach(field -> schema.withArray("required").add(field.name()));
         }

@@ -22,8 +22,7 @@ public final class OpenApi {
     /** The member of an operation that names the grant or scope it needs. */
     static final String GRANT = "x-windlass-grant";
 
-    private static final String DESCRIPTION =
-            """
+    private static final String DESCRIPTION = """
             Amounts are decimal texts with at most the digits of their currency; times are RFC 3339
             in UTC with nine digits; a position `<partition>:<sequence>` says where in the log an
             answer stands. Every refusal is a problem document (RFC 9457) whose `outcome` says
@@ -58,9 +57,7 @@ public final class OpenApi {
                 .putObject(KEY)
                 .put("type", "http")
                 .put("scheme", "bearer")
-                .put(
-                        "description",
-                        "An API key, a token or a JWT; a node without keys needs none.");
+                .put("description", "An API key, a token or a JWT; a node without keys needs none.");
     }
 
     /**
@@ -93,21 +90,12 @@ public final class OpenApi {
         for (Trouble trouble : troubles) {
             byStatus.merge(trouble.status(), List.of(trouble), OpenApi::joined);
         }
-        byStatus.forEach(
-                (status, codes) ->
-                        responses.set(feature.name() + "-" + status, Common.problem(codes)));
+        byStatus.forEach((status, codes) -> responses.set(feature.name() + "-" + status, Common.problem(codes)));
         TreeSet<Integer> statuses = new TreeSet<>(byStatus.keySet());
-        List<Operation> operations =
-                feature.endpoints().stream()
-                        .map(
-                                one ->
-                                        new Operation(
-                                                feature.name(),
-                                                Permission.of(feature.access(), one).grant(),
-                                                one,
-                                                statuses,
-                                                schemas))
-                        .toList();
+        List<Operation> operations = feature.endpoints().stream()
+                .map(one -> new Operation(
+                        feature.name(), Permission.of(feature.access(), one).grant(), one, statuses, schemas))
+                .toList();
         // GET responses come first, so that a shared schema is named after the resource.
         operations.forEach(Operation::nameWhatIsRead);
         for (Operation operation : operations) {
@@ -117,8 +105,7 @@ public final class OpenApi {
         }
         feature.pages().forEach(page -> add(DescribedPath.of(feature, page)));
         sentences.own(feature.name(), feature);
-        sentences.belong(
-                root.withObjectProperty("components").withObjectProperty("schemas"), feature);
+        sentences.belong(root.withObjectProperty("components").withObjectProperty("schemas"), feature);
     }
 
     private void add(DescribedPath path) {

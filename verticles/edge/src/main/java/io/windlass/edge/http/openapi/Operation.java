@@ -25,12 +25,7 @@ import java.util.stream.Stream;
  * @param statuses the HTTP statuses of all problems of the feature
  * @param schemas collects the body schemas
  */
-record Operation(
-        String feature,
-        String grant,
-        Endpoint<?> endpoint,
-        Set<Integer> statuses,
-        Schemas schemas) {
+record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer> statuses, Schemas schemas) {
     private static final String JSON = "application/json";
     private static final String LINES = "application/x-ndjson";
     private static final String EVENTS = "text/event-stream";
@@ -70,9 +65,7 @@ record Operation(
     }
 
     private String scopes() {
-        return endpoint.access().scopes().stream()
-                .map(Endpoint.Scope::word)
-                .collect(Collectors.joining(" or "));
+        return endpoint.access().scopes().stream().map(Endpoint.Scope::word).collect(Collectors.joining(" or "));
     }
 
     private void parameters(ObjectNode operation) {
@@ -84,10 +77,7 @@ record Operation(
             parameter.set("schema", FieldSchema.of(field));
         }
         if (endpoint.id().isPresent()) {
-            String same =
-                    "Supplies "
-                            + endpoint.id().get().name()
-                            + "; if both are sent, they must match.";
+            String same = "Supplies " + endpoint.id().get().name() + "; if both are sent, they must match.";
             header(operation, "Idempotency-Key", same).put("type", "string");
         }
         if (endpoint.fields().contains(Preconditions.IF_MATCH)) {
@@ -97,10 +87,7 @@ record Operation(
             header(operation, "If-None-Match", none).put("type", "string");
         }
         if (Freshness.fields(endpoint).contains(Freshness.SEEN)) {
-            String seen =
-                    "Alternative to "
-                            + Freshness.SEEN.name()
-                            + ": the position from an earlier answer.";
+            String seen = "Alternative to " + Freshness.SEEN.name() + ": the position from an earlier answer.";
             header(operation, Freshness.HEADER, seen).setAll(FieldSchema.of(Freshness.SEEN));
         }
     }
@@ -170,16 +157,11 @@ record Operation(
 
     private void responses(ObjectNode responses) {
         List<Answer.Success> successes =
-                endpoint.verb() instanceof Verb.Single<?> single
-                        ? single.successes()
-                        : List.of(Answer.Success.DONE);
-        successes.forEach(
-                kind -> success(responses.putObject(Integer.toString(kind.status())), kind));
+                endpoint.verb() instanceof Verb.Single<?> single ? single.successes() : List.of(Answer.Success.DONE);
+        successes.forEach(kind -> success(responses.putObject(Integer.toString(kind.status())), kind));
         for (int status : statuses) {
             if (canHave(status)) {
-                responses.set(
-                        Integer.toString(status),
-                        Common.reference("responses", feature + "-" + status));
+                responses.set(Integer.toString(status), Common.reference("responses", feature + "-" + status));
             }
         }
     }
@@ -203,16 +185,12 @@ record Operation(
             messages(content.putObject(EVENTS), watch.messages());
             return;
         }
-        String type =
-                endpoint.verb() instanceof Verb.Single<?> single
-                        ? single.result().mediaType()
-                        : JSON;
+        String type = endpoint.verb() instanceof Verb.Single<?> single
+                ? single.result().mediaType()
+                : JSON;
         boolean isRows = type.equals(LINES) || type.equals(TEXT);
         if (isRows) {
-            content.putObject(type)
-                    .putObject("schema")
-                    .put("type", "string")
-                    .put("description", ROWS);
+            content.putObject(type).putObject("schema").put("type", "string").put("description", ROWS);
         }
         ObjectNode json = content.putObject(isRows ? JSON : type);
         if (endpoint.verb() instanceof Verb.Batch<?> batch) {
@@ -242,8 +220,7 @@ record Operation(
 
     /** Registers the response schema if this is a GET endpoint. */
     void nameWhatIsRead() {
-        if (endpoint.method() == Endpoint.Method.GET
-                && endpoint.verb() instanceof Verb.Single<?> single) {
+        if (endpoint.method() == Endpoint.Method.GET && endpoint.verb() instanceof Verb.Single<?> single) {
             answer(single.result());
         }
     }
@@ -252,9 +229,7 @@ record Operation(
     private ObjectNode answer(Result result) {
         String subject = Names.subject(endpoint.path());
         boolean isReading = endpoint.method() == Endpoint.Method.GET;
-        return schemas.reference(
-                isReading ? subject : subject + "Answer",
-                ResultSchema.of(result, subject, schemas));
+        return schemas.reference(isReading ? subject : subject + "Answer", ResultSchema.of(result, subject, schemas));
     }
 
     private boolean canHave(int status) {
@@ -270,8 +245,7 @@ record Operation(
                 || endpoint.verb() instanceof Verb.Run<?>) {
             return !OF_THE_EDGE.contains(status);
         }
-        boolean reads =
-                endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Watch<?>;
+        boolean reads = endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Watch<?>;
         return reads && OF_READING.contains(status);
     }
 }

@@ -10,9 +10,7 @@ import java.util.Optional;
 
 /** Fills in missing descriptions of schema members from the owning feature's glossary. */
 final class Sentences {
-    private static final Glossary COMMON =
-            Glossary.of(
-                    """
+    private static final Glossary COMMON = Glossary.of("""
                     account_id: The account.
                     code: The reason, for programs; only items that were not executed have it.
                     detail: The error, for people.
@@ -65,8 +63,7 @@ final class Sentences {
         for (Map.Entry<String, JsonNode> member : schema.path("properties").properties()) {
             ObjectNode about = (ObjectNode) member.getValue();
             if (!about.has("description") && !about.has("$ref")) {
-                sentence(owner, name, member.getKey())
-                        .ifPresent(text -> about.put("description", text));
+                sentence(owner, name, member.getKey()).ifPresent(text -> about.put("description", text));
             }
             complete(owner, name, about);
         }
@@ -77,8 +74,6 @@ final class Sentences {
     }
 
     private Optional<String> sentence(String owner, String name, String member) {
-        return byName.getOrDefault(owner, Glossary.EMPTY)
-                .about(name, member)
-                .or(() -> COMMON.about(name, member));
+        return byName.getOrDefault(owner, Glossary.EMPTY).about(name, member).or(() -> COMMON.about(name, member));
     }
 }

@@ -27,12 +27,8 @@ final class ClusterPages {
     static Future<Answer> remove(ClusterRoutes cluster, HttpServerRequest request) {
         return refusal(request, List.of(NODE, DRY_RUN, FORCE))
                 .map(Future::succeededFuture)
-                .orElseGet(
-                        () ->
-                                cluster.remove(
-                                        request.getParam(NODE, ""),
-                                        isSet(request, DRY_RUN),
-                                        isSet(request, FORCE)));
+                .orElseGet(() ->
+                        cluster.remove(request.getParam(NODE, ""), isSet(request, DRY_RUN), isSet(request, FORCE)));
     }
 
     private static boolean isSet(HttpServerRequest request, String flag) {
@@ -50,7 +46,8 @@ final class ClusterPages {
             }
         }
         // No body is read; two bytes leave room for the {} of clients that always send one.
-        return Objects.requireNonNullElse(request.getHeader("Content-Length"), "0").matches("[0-2]")
+        return Objects.requireNonNullElse(request.getHeader("Content-Length"), "0")
+                        .matches("[0-2]")
                 ? Optional.empty()
                 : refuse(DRY_RUN, "the request has no body: send ?dry_run=true in the address");
     }

@@ -7,23 +7,22 @@ import io.windlass.kernel.answer.Document;
 /** The answers of the routes that show and change the placement. Used on event loops. */
 public interface ClusterRoutes {
     /** Stands in for a server that is no node of a cluster. */
-    ClusterRoutes NONE =
-            new ClusterRoutes() {
-                @Override
-                public Document state() {
-                    return out -> {};
-                }
+    ClusterRoutes NONE = new ClusterRoutes() {
+        @Override
+        public Document state() {
+            return out -> {};
+        }
 
-                @Override
-                public Future<Answer> rebalance(boolean isDryRun) {
-                    return Future.succeededFuture(Answer.done(state()));
-                }
+        @Override
+        public Future<Answer> rebalance(boolean isDryRun) {
+            return Future.succeededFuture(Answer.done(state()));
+        }
 
-                @Override
-                public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
-                    return Future.succeededFuture(Answer.done(state()));
-                }
-            };
+        @Override
+        public Future<Answer> remove(String node, boolean isDryRun, boolean isForced) {
+            return Future.succeededFuture(Answer.done(state()));
+        }
+    };
 
     /** The body of {@code GET /v1/cluster}. */
     Document state();

@@ -31,8 +31,7 @@ final class DescriptionPage implements HttpHandler {
      * @param version the software version
      * @param more handlers in addition to the feature and built-in ones
      */
-    DescriptionPage(
-            Vertx vertx, String version, List<Feature<?>> features, List<DescribedHandler> more) {
+    DescriptionPage(Vertx vertx, String version, List<Feature<?>> features, List<DescribedHandler> more) {
         this.vertx = vertx;
         this.version = version;
         this.features = features;
@@ -44,9 +43,7 @@ final class DescriptionPage implements HttpHandler {
         if (document.isEmpty()) {
             document = Optional.of(vertx.executeBlocking(this::make, false));
         }
-        document.get()
-                .onSuccess(made -> made.send(request))
-                .onFailure(bug -> Responder.fail(request.response(), bug));
+        document.get().onSuccess(made -> made.send(request)).onFailure(bug -> Responder.fail(request.response(), bug));
     }
 
     private Asset make() {

@@ -25,12 +25,10 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class DocsPages {
     private static final CharSequence CSS = HttpHeaders.createOptimized("text/css; charset=utf-8");
-    private static final CharSequence SCRIPT =
-            HttpHeaders.createOptimized("text/javascript; charset=utf-8");
+    private static final CharSequence SCRIPT = HttpHeaders.createOptimized("text/javascript; charset=utf-8");
     private static final String ASSETS = "/docs/assets/{version}/";
     private static final String WEBJAR = "META-INF/resources/webjars/swagger-ui/";
-    private static final String WEBJAR_VERSION =
-            "META-INF/maven/org.webjars/swagger-ui/pom.properties";
+    private static final String WEBJAR_VERSION = "META-INF/maven/org.webjars/swagger-ui/pom.properties";
 
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; img-src 'self' data:; connect-src 'self';"
@@ -41,8 +39,7 @@ public final class DocsPages {
     private static final String VIEWER_POLICY = POLICY + " 'unsafe-inline'";
 
     /** The files of Swagger UI. They go before the manual's own, which adapt them. */
-    private static final String VIEWER =
-            """
+    private static final String VIEWER = """
             </title>
             <link rel="stylesheet" href="/docs/assets/{version}/swagger-ui.css">
             <script defer src="/docs/assets/{version}/swagger-ui-bundle.js"></script>""";
@@ -53,8 +50,7 @@ public final class DocsPages {
     private static final String FOR_EVER = "public, max-age=31536000, immutable";
 
     static final String ASK_AGAIN = "no-cache";
-    private static final Problem NO_PAGE =
-            Problem.of(ProblemKind.NOT_FOUND, "the manual has no such page: see /docs/");
+    private static final Problem NO_PAGE = Problem.of(ProblemKind.NOT_FOUND, "the manual has no such page: see /docs/");
 
     private final Vertx vertx;
     private final NodeStatus status;
@@ -67,11 +63,7 @@ public final class DocsPages {
      *
      * @param more handlers in addition to the feature and built-in ones
      */
-    public DocsPages(
-            Vertx vertx,
-            NodeStatus status,
-            List<Feature<?>> features,
-            List<DescribedHandler> more) {
+    public DocsPages(Vertx vertx, NodeStatus status, List<Feature<?>> features, List<DescribedHandler> more) {
         this.vertx = vertx;
         this.status = status;
         this.description = new DescriptionPage(vertx, status.version(), features, more);
@@ -80,27 +72,17 @@ public final class DocsPages {
     public void addTo(Routes handlers) {
         handlers.add("GET", "/openapi.json", description);
         // Kept for compatibility with the first release.
-        handlers.add(
-                "GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
-        handlers.add(
-                "GET",
-                "/docs/",
-                (request, path, startNanos) -> manual(request.response(), "index"));
-        handlers.add(
-                "GET",
-                "/docs/{page}",
-                (request, path, startNanos) -> manual(request.response(), path.get(0)));
+        handlers.add("GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
+        handlers.add("GET", "/docs/", (request, path, startNanos) -> manual(request.response(), "index"));
+        handlers.add("GET", "/docs/{page}", (request, path, startNanos) -> manual(request.response(), path.get(0)));
         asset(handlers, "swagger-ui.css", CSS, WEBJAR + version + "/swagger-ui.css");
         asset(handlers, "swagger-ui-bundle.js", SCRIPT, WEBJAR + version + "/swagger-ui-bundle.js");
     }
 
     private void manual(HttpServerResponse response, String name) {
         vertx.executeBlocking(() -> status.manual(name), false)
-                .onSuccess(
-                        found ->
-                                found.ifPresentOrElse(
-                                        file -> send(response, file, name.equals(API)),
-                                        () -> Responder.send(response, NO_PAGE)))
+                .onSuccess(found -> found.ifPresentOrElse(
+                        file -> send(response, file, name.equals(API)), () -> Responder.send(response, NO_PAGE)))
                 .onFailure(bug -> Responder.fail(response, bug));
     }
 
@@ -116,29 +98,23 @@ public final class DocsPages {
     }
 
     private void asset(Routes handlers, String name, CharSequence type, String resource) {
-        handlers.add(
-                "GET",
-                ASSETS + name,
-                (request, path, startNanos) -> {
-                    if (path.get(0).equals(version)) {
-                        asset(request.response(), type, resource);
-                    } else {
-                        Responder.send(
-                                request.response(),
-                                Problem.of(ProblemKind.NOT_FOUND, "this node has " + version));
-                    }
-                });
+        handlers.add("GET", ASSETS + name, (request, path, startNanos) -> {
+            if (path.get(0).equals(version)) {
+                asset(request.response(), type, resource);
+            } else {
+                Responder.send(request.response(), Problem.of(ProblemKind.NOT_FOUND, "this node has " + version));
+            }
+        });
     }
 
     /** Serves a cached asset. Assets can be megabytes, so a worker unpacks them. */
     private void asset(HttpServerResponse response, CharSequence type, String resource) {
         vertx.executeBlocking(() -> files.computeIfAbsent(resource, DocsPages::read), false)
-                .onSuccess(
-                        file -> {
-                            response.putHeader(HttpHeaders.CACHE_CONTROL, FOR_EVER);
-                            response.putHeader("X-Content-Type-Options", "nosniff");
-                            Responder.send(response, 200, type, file);
-                        })
+                .onSuccess(file -> {
+                    response.putHeader(HttpHeaders.CACHE_CONTROL, FOR_EVER);
+                    response.putHeader("X-Content-Type-Options", "nosniff");
+                    Responder.send(response, 200, type, file);
+                })
                 .onFailure(bug -> Responder.fail(response, bug));
     }
 

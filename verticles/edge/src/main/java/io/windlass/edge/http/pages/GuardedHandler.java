@@ -20,23 +20,15 @@ import java.util.function.BiConsumer;
  * @param permission the required right; empty if any key or token will do
  * @param page answers the request
  */
-record GuardedHandler(
-        HttpGate gate, Optional<Permission> permission, BiConsumer<HttpServerRequest, Caller> page)
+record GuardedHandler(HttpGate gate, Optional<Permission> permission, BiConsumer<HttpServerRequest, Caller> page)
         implements HttpHandler {
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
         HttpGate.Entry entry =
-                permission
-                        .map(needed -> gate.admit(request, needed))
-                        .orElseGet(() -> gate.identify(request));
-        Optional<Problem> refusal =
-                entry.refusal()
-                        .or(
-                                () ->
-                                        permission.isEmpty()
-                                                ? Gate.checkRate(entry.caller())
-                                                : Optional.empty())
-                        .or(() -> ForeignPages.readRefusal(request));
+                permission.map(needed -> gate.admit(request, needed)).orElseGet(() -> gate.identify(request));
+        Optional<Problem> refusal = entry.refusal()
+                .or(() -> permission.isEmpty() ? Gate.checkRate(entry.caller()) : Optional.empty())
+                .or(() -> ForeignPages.readRefusal(request));
         if (refusal.isPresent()) {
             Responder.send(request.response(), refusal.get());
         } else {

@@ -36,16 +36,9 @@ record GuardedPages(NodeStatus status, Callers callers) {
     void addTo(Routes handlers) {
         HttpGate gate = new HttpGate(callers);
         TokenPage tokens = new TokenPage(callers);
-        handlers.add(
-                "POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
-        handlers.add(
-                "POST",
-                "/v1/tokens/renew",
-                new GuardedHandler(gate, Optional.empty(), tokens::renew));
-        handlers.add(
-                "GET",
-                "/v1/whoami",
-                new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
+        handlers.add("POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
+        handlers.add("POST", "/v1/tokens/renew", new GuardedHandler(gate, Optional.empty(), tokens::renew));
+        handlers.add("GET", "/v1/whoami", new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
         handlers.add(
                 "GET",
                 "/v1/audit/digest",
@@ -60,18 +53,14 @@ record GuardedPages(NodeStatus status, Callers callers) {
                 new GuardedHandler(
                         gate,
                         Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
-                        (request, caller) ->
-                                NodePages.json(request.response(), status.cluster().state())));
+                        (request, caller) -> NodePages.json(
+                                request.response(), status.cluster().state())));
         operate(handlers, "remove", request -> ClusterPages.remove(status.cluster(), request));
-        operate(
-                handlers,
-                "rebalance",
-                request -> ClusterPages.rebalance(status.cluster(), request));
+        operate(handlers, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
         operate(handlers, "format", request -> status.raiseFormat());
     }
 
-    private void operate(
-            Routes handlers, String verb, Function<HttpServerRequest, Future<Answer>> action) {
+    private void operate(Routes handlers, String verb, Function<HttpServerRequest, Future<Answer>> action) {
         handlers.add(
                 "POST",
                 "/v1/cluster/" + verb,
@@ -81,22 +70,17 @@ record GuardedPages(NodeStatus status, Callers callers) {
                         (request, caller) -> operate(request, caller, action)));
     }
 
-    private void operate(
-            HttpServerRequest request,
-            Caller caller,
-            Function<HttpServerRequest, Future<Answer>> action) {
+    private void operate(HttpServerRequest request, Caller caller, Function<HttpServerRequest, Future<Answer>> action) {
         HttpServerResponse response = request.response();
         if (!callers.mayRunCluster(caller.principal())) {
             Responder.send(response, NOT_OWNER);
             return;
         }
         action.apply(request)
-                .onSuccess(
-                        answer ->
-                                caller.record(
-                                        HttpGate.action(request),
-                                        Problem.statusOf(answer),
-                                        () -> Responder.send(response, Reply.of(answer))))
+                .onSuccess(answer -> caller.record(
+                        HttpGate.action(request),
+                        Problem.statusOf(answer),
+                        () -> Responder.send(response, Reply.of(answer))))
                 .onFailure(bug -> Responder.fail(response, bug));
     }
 

@@ -34,8 +34,7 @@ final class LiveHandler implements HttpHandler {
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
         if (!request.canUpgradeToWebSocket()) {
             Responder.send(
-                    request.response(),
-                    Problem.of(ProblemKind.BAD_REQUEST, "this path requires a WebSocket upgrade"));
+                    request.response(), Problem.of(ProblemKind.BAD_REQUEST, "this path requires a WebSocket upgrade"));
         } else if (sockets >= SOCKETS_MAX) {
             request.response().setStatusCode(503).putHeader("Retry-After", "10").end();
         } else {
@@ -47,12 +46,10 @@ final class LiveHandler implements HttpHandler {
         sockets++;
         push(socket);
         long timer = vertx.setPeriodic(EVERY_MILLIS, tick -> push(socket));
-        socket.begin(
-                () -> {},
-                () -> {
-                    sockets--;
-                    vertx.cancelTimer(timer);
-                });
+        socket.begin(() -> {}, () -> {
+            sockets--;
+            vertx.cancelTimer(timer);
+        });
     }
 
     private void push(TextSocket socket) {

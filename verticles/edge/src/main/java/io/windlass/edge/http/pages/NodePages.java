@@ -30,8 +30,7 @@ public final class NodePages {
     /** The most segments that an address has below {@code /console/}. */
     private static final int CONSOLE_DEPTH = 6;
 
-    private static final Problem NO_FILE =
-            Problem.of(ProblemKind.NOT_FOUND, "the console has no such page: see /");
+    private static final Problem NO_FILE = Problem.of(ProblemKind.NOT_FOUND, "the console has no such page: see /");
 
     private final Vertx vertx;
     private final NodeStatus status;
@@ -71,11 +70,8 @@ public final class NodePages {
 
     private void console(HttpServerRequest request, List<String> path) {
         vertx.executeBlocking(() -> status.console(path), false)
-                .onSuccess(
-                        found ->
-                                found.ifPresentOrElse(
-                                        asset -> send(request, asset),
-                                        () -> Responder.send(request.response(), NO_FILE)))
+                .onSuccess(found -> found.ifPresentOrElse(
+                        asset -> send(request, asset), () -> Responder.send(request.response(), NO_FILE)))
                 .onFailure(bug -> Responder.fail(request.response(), bug));
     }
 
@@ -91,37 +87,28 @@ public final class NodePages {
     private void ready(HttpServerRequest request) {
         List<String> asked = request.params().getAll("system");
         List<NodeStatus.RefusedWrites> refused = status.refusedWrites();
-        Optional<Problem> trouble =
-                status.trouble().map(Problem::of).or(() -> troubleOf(asked, refused));
+        Optional<Problem> trouble = status.trouble().map(Problem::of).or(() -> troubleOf(asked, refused));
         if (trouble.isPresent()) {
             Responder.send(request.response(), trouble.get());
             return;
         }
-        json(
-                request.response(),
-                out -> {
-                    out.text("status", "ready");
-                    if (!refused.isEmpty()) {
-                        out.list("refusing_writes", refused);
-                    }
-                });
+        json(request.response(), out -> {
+            out.text("status", "ready");
+            if (!refused.isEmpty()) {
+                out.list("refusing_writes", refused);
+            }
+        });
     }
 
-    private Optional<Problem> troubleOf(
-            List<String> systems, List<NodeStatus.RefusedWrites> refused) {
+    private Optional<Problem> troubleOf(List<String> systems, List<NodeStatus.RefusedWrites> refused) {
         if (!status.systems().containsAll(systems)) {
             String known = String.join(", ", status.systems());
-            return Optional.of(
-                    Problem.of(ProblemKind.NOT_FOUND, "the systems of this node are " + known));
+            return Optional.of(Problem.of(ProblemKind.NOT_FOUND, "the systems of this node are " + known));
         }
         return refused.stream()
                 .filter(one -> systems.contains(one.system()))
                 .findFirst()
-                .map(
-                        one ->
-                                Problem.of(
-                                        new Unavailable(
-                                                Unavailable.Reason.STORAGE_FULL, one.detail())));
+                .map(one -> Problem.of(new Unavailable(Unavailable.Reason.STORAGE_FULL, one.detail())));
     }
 
     /** Scrapes on a worker, because rendering all series takes milliseconds. */

@@ -37,31 +37,22 @@ public record PageHandler<S>(
         BodyLimit body)
         implements HttpHandler {
     /** Forbids scripts and all subresources, because these pages show user-supplied text. */
-    private static final String NOTHING_ELSE =
-            "default-src 'none'; frame-ancestors 'none'; base-uri 'none'";
+    private static final String NOTHING_ELSE = "default-src 'none'; frame-ancestors 'none'; base-uri 'none'";
 
-    public static <S> PageHandler<S> of(
-            Feature<S> feature, Page<S> page, Service service, SharedHttp shared) {
+    public static <S> PageHandler<S> of(Feature<S> feature, Page<S> page, Service service, SharedHttp shared) {
         return new PageHandler<>(
                 feature,
                 page,
                 service,
                 new HttpGate(shared.callers()),
                 shared.meters().of(page.method() + " " + page.path(), service),
-                page.method().hasBody()
-                        ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies(feature))
-                        : BodyLimit.NONE);
+                page.method().hasBody() ? new BodyLimit(Page.BODY_BYTES_MAX, shared.bodies(feature)) : BodyLimit.NONE);
     }
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
-        Optional<HttpGate.Entry> entry =
-                page.scope()
-                        .map(
-                                scope ->
-                                        gate.admit(
-                                                request,
-                                                Permission.of(feature.access().system(), scope)));
+        Optional<HttpGate.Entry> entry = page.scope()
+                .map(scope -> gate.admit(request, Permission.of(feature.access().system(), scope)));
         Optional<Caller> caller = entry.map(HttpGate.Entry::caller);
         PageHead head = PageHead.of(page, caller.map(Caller::tenant).orElse(0), path, request);
         if (page.reader() instanceof Page.PartsReader<S> reader
@@ -70,61 +61,40 @@ public record PageHandler<S>(
             new PageUpload<>(this, caller, reader, request, head, startNanos).begin();
             return;
         }
-        new BodyCollector(
-                        request,
-                        body,
-                        new BodyCollector.Receiver() {
-                            @Override
-                            public void body(byte[] bytes) {
-                                serve(
-                                        request,
-                                        new PageVisit(head, bytes, service, true),
-                                        caller,
-                                        startNanos);
-                            }
+        new BodyCollector(request, body, new BodyCollector.Receiver() {
+                    @Override
+                    public void body(byte[] bytes) {
+                        serve(request, new PageVisit(head, bytes, service, true), caller, startNanos);
+                    }
 
-                            @Override
-                            public void refused(Problem why) {
-                                meter.answered(Responder.send(request.response(), why), startNanos);
-                            }
-                        })
+                    @Override
+                    public void refused(Problem why) {
+                        meter.answered(Responder.send(request.response(), why), startNanos);
+                    }
+                })
                 .begin(entry.flatMap(HttpGate.Entry::refusal));
     }
 
-    private void serve(
-            HttpServerRequest http, PageVisit visit, Optional<Caller> caller, long startNanos) {
-        Responder.attempt(
-                http.response(),
-                () -> {
-                    Page.Reading<S> reading = page.reader().read(visit);
-                    service.call(
-                            feature,
-                            reading.verb(),
-                            visit,
-                            reply ->
-                                    record(
-                                            http,
-                                            caller,
-                                            reply,
-                                            () -> answer(http, reading, reply, startNanos)));
-                });
+    private void serve(HttpServerRequest http, PageVisit visit, Optional<Caller> caller, long startNanos) {
+        Responder.attempt(http.response(), () -> {
+            Page.Reading<S> reading = page.reader().read(visit);
+            service.call(
+                    feature,
+                    reading.verb(),
+                    visit,
+                    reply -> record(http, caller, reply, () -> answer(http, reading, reply, startNanos)));
+        });
     }
 
-    private void answer(
-            HttpServerRequest http, Page.Reading<S> reading, Reply reply, long startNanos) {
+    private void answer(HttpServerRequest http, Page.Reading<S> reading, Reply reply, long startNanos) {
         Responder.attempt(
                 http.response(),
-                () ->
-                        meter.answered(
-                                send(http, reading.shown().apply(reply.answer()), reply),
-                                startNanos));
+                () -> meter.answered(send(http, reading.shown().apply(reply.answer()), reply), startNanos));
     }
 
     void record(HttpServerRequest http, Optional<Caller> caller, Reply reply, Runnable then) {
-        if (page.method() != Endpoint.Method.GET
-                && page.scope().equals(Optional.of(Endpoint.Scope.OPERATE))) {
-            caller.orElseThrow()
-                    .record(HttpGate.action(http), Problem.statusOf(reply.answer()), then);
+        if (page.method() != Endpoint.Method.GET && page.scope().equals(Optional.of(Endpoint.Scope.OPERATE))) {
+            caller.orElseThrow().record(HttpGate.action(http), Problem.statusOf(reply.answer()), then);
         } else {
             then.run();
         }
@@ -139,8 +109,7 @@ public record PageHandler<S>(
         answer.headers().forEach(http.response()::putHeader);
         http.response().putHeader("Content-Security-Policy", NOTHING_ELSE);
         http.response().putHeader("Cache-Control", "no-store");
-        Responder.send(
-                http.response(), answer.status(), answer.type(), Buffer.buffer(answer.body()));
+        Responder.send(http.response(), answer.status(), answer.type(), Buffer.buffer(answer.body()));
         return answer.status();
     }
 }

@@ -47,24 +47,22 @@ final class PageUpload<S> {
         this.caller = caller;
         this.visit = new PageVisit(head, new byte[0], handler.service(), false);
         this.request = request;
-        this.relayed =
-                handler.service()
-                        .uploads()
-                        .relay(
-                                handler.feature(),
-                                reader.route(visit),
-                                new PageVisit(head, new byte[0], handler.service(), true));
+        this.relayed = handler.service()
+                .uploads()
+                .relay(
+                        handler.feature(),
+                        reader.route(visit),
+                        new PageVisit(head, new byte[0], handler.service(), true));
         this.parts = reader.open(visit);
         this.startNanos = startNanos;
     }
 
     void begin() {
         request.handler(this::take);
-        request.endHandler(
-                end -> {
-                    isEnded = true;
-                    goOn();
-                });
+        request.endHandler(end -> {
+            isEnded = true;
+            goOn();
+        });
         request.exceptionHandler(gone -> end());
         if (request.headers().contains(HttpHeaders.EXPECT)) {
             request.response().writeContinue();
@@ -91,11 +89,8 @@ final class PageUpload<S> {
         }
         int more = (int) Math.max(0, parts.memoryBytes() - reservedBytes);
         if (!handler.body().room().tryAcquire(more)) {
-            refuse(
-                    Problem.of(
-                            new Unavailable(
-                                    Unavailable.Reason.OVERLOADED,
-                                    "too many large requests: send the same one again")));
+            refuse(Problem.of(new Unavailable(
+                    Unavailable.Reason.OVERLOADED, "too many large requests: send the same one again")));
             return;
         }
         reservedBytes += more;
@@ -111,13 +106,7 @@ final class PageUpload<S> {
                     .next(
                             bytes,
                             isLast,
-                            answer ->
-                                    attempt(
-                                            () ->
-                                                    served(
-                                                            any -> Optional.empty(),
-                                                            Reply.of(answer),
-                                                            isLast)));
+                            answer -> attempt(() -> served(any -> Optional.empty(), Reply.of(answer), isLast)));
             return;
         }
         Vertx.currentContext()
@@ -141,14 +130,7 @@ final class PageUpload<S> {
                     request,
                     caller,
                     reply,
-                    () ->
-                            attempt(
-                                    () ->
-                                            answered(
-                                                    PageHandler.send(
-                                                            request,
-                                                            shown.apply(reply.answer()),
-                                                            reply))));
+                    () -> attempt(() -> answered(PageHandler.send(request, shown.apply(reply.answer()), reply))));
             return;
         }
         isServing = false;

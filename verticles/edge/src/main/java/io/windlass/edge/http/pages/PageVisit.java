@@ -47,9 +47,7 @@ record PageVisit(PageHead head, byte[] body, Published published, boolean isRela
 
     @Override
     public Optional<Origin> origin() {
-        return isRelayable
-                ? Optional.of(new Relayed(head, ByteBuffer.wrap(body)))
-                : Optional.empty();
+        return isRelayable ? Optional.of(new Relayed(head, ByteBuffer.wrap(body))) : Optional.empty();
     }
 
     @Override
@@ -71,9 +69,7 @@ record PageVisit(PageHead head, byte[] body, Published published, boolean isRela
     @Override
     @SuppressWarnings("unchecked")
     public <T> Optional<T> find(Field<T> field) {
-        return field.equals(Freshness.CONSISTENCY)
-                ? Optional.of((T) Freshness.Consistency.STRONG)
-                : Optional.empty();
+        return field.equals(Freshness.CONSISTENCY) ? Optional.of((T) Freshness.Consistency.STRONG) : Optional.empty();
     }
 
     @Override

@@ -33,9 +33,7 @@ public final class ProblemPages implements HttpHandler {
         if (kind.isPresent()) {
             Responder.send(request.response(), 200, MediaTypes.JSON, JsonWriter.write(kind.get()));
         } else {
-            Responder.send(
-                    request.response(),
-                    Problem.of(ProblemKind.NOT_FOUND, "no problem has this code"));
+            Responder.send(request.response(), Problem.of(ProblemKind.NOT_FOUND, "no problem has this code"));
         }
     }
 

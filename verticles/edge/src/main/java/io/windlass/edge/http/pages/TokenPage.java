@@ -24,17 +24,12 @@ import java.util.concurrent.CompletableFuture;
  * @param callers signs and verifies them
  */
 record TokenPage(Callers callers) {
-    private static final Problem OTHER_RIGHTS =
-            Problem.of(
-                    new Malformed(
-                            Malformed.FORBIDDEN,
-                            "previous",
-                            "previous must be a valid token with the rights of the one that"
-                                    + " sends the request"));
+    private static final Problem OTHER_RIGHTS = Problem.of(new Malformed(
+            Malformed.FORBIDDEN,
+            "previous",
+            "previous must be a valid token with the rights of the one that" + " sends the request"));
     private static final Problem NO_STREAM =
-            Problem.of(
-                    ProblemKind.NOT_FOUND,
-                    "this node has no stream with the token previous: open the stream again");
+            Problem.of(ProblemKind.NOT_FOUND, "this node has no stream with the token previous: open the stream again");
 
     void issue(HttpServerRequest request, Caller caller) {
         Read<PageToken> read = TokenRequest.read(request, caller.principal());
@@ -45,19 +40,12 @@ record TokenPage(Callers callers) {
         PageToken token = ((Read.Good<PageToken>) read).value();
         callers.sign(
                 token,
-                text ->
-                        Responder.send(
-                                request.response(),
-                                201,
-                                MediaTypes.JSON,
-                                JsonWriter.write(
-                                        out -> {
-                                            out.text("token", text);
-                                            out.text(
-                                                    "expires_at",
-                                                    Instant.ofEpochSecond(token.expiresAt())
-                                                            .toString());
-                                        })),
+                text -> Responder.send(request.response(), 201, MediaTypes.JSON, JsonWriter.write(out -> {
+                    out.text("token", text);
+                    out.text(
+                            "expires_at",
+                            Instant.ofEpochSecond(token.expiresAt()).toString());
+                })),
                 refusal -> Responder.send(request.response(), Problem.of(refusal)));
     }
 
@@ -66,9 +54,8 @@ record TokenPage(Callers callers) {
      * caller's.
      */
     void renew(HttpServerRequest request, Caller caller) {
-        Optional<CompletableFuture<Boolean>> offer =
-                callers.ofToken(request.getParam("previous", ""))
-                        .flatMap(previous -> callers.renewals().offer(previous, caller));
+        Optional<CompletableFuture<Boolean>> offer = callers.ofToken(request.getParam("previous", ""))
+                .flatMap(previous -> callers.renewals().offer(previous, caller));
         if (offer.isEmpty()) {
             Responder.send(request.response(), OTHER_RIGHTS);
             return;

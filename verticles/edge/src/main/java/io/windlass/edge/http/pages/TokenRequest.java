@@ -31,8 +31,7 @@ final class TokenRequest {
     private static final Pattern PLACE = Pattern.compile("/[!-~]{1,500}");
 
     /** A token never gets the rights of an operator. A {@code +} in a query arrives as a space. */
-    private static final Pattern SCOPES =
-            Pattern.compile("(read|write|score)([ +,](read|write|score)){0,2}");
+    private static final Pattern SCOPES = Pattern.compile("(read|write|score)([ +,](read|write|score)){0,2}");
 
     private TokenRequest() {}
 
@@ -42,8 +41,7 @@ final class TokenRequest {
             return Read.bad(
                     Malformed.FORBIDDEN,
                     "",
-                    "a token has a part of a key's rights: send the header Authorization:"
-                            + " Bearer KEY");
+                    "a token has a part of a key's rights: send the header Authorization:" + " Bearer KEY");
         }
         if (BodyCollector.announcedBytes(request) > "{}".length()) {
             return invalid("", "the parameters of a token go into the query, not into the body");
@@ -52,51 +50,34 @@ final class TokenRequest {
         if (unknown.isPresent()) {
             return new Read.Bad<>(unknown.get());
         }
-        Read<Long> lifetime =
-                LIFETIME.read("seconds", request.getParam("seconds", Integer.toString(SECONDS)));
+        Read<Long> lifetime = LIFETIME.read("seconds", request.getParam("seconds", Integer.toString(SECONDS)));
         List<String> paths = request.params().getAll("path");
         Optional<String> user = Optional.ofNullable(request.getParam("user"));
         if (!(lifetime instanceof Read.Good<Long> seconds)) {
-            return invalid(
-                    "seconds", "seconds must be a number from 1 to " + Callers.TOKEN_SECONDS_MAX);
+            return invalid("seconds", "seconds must be a number from 1 to " + Callers.TOKEN_SECONDS_MAX);
         }
         if ((paths.isEmpty() && user.isEmpty()) || paths.size() > PATHS_MAX) {
-            return invalid(
-                    "path", "path must be given 1 to " + PATHS_MAX + " times, unless user is");
+            return invalid("path", "path must be given 1 to " + PATHS_MAX + " times, unless user is");
         }
         if (!paths.stream().allMatch(path -> PLACE.matcher(path).matches())) {
             return invalid("path", "path must start with / and be percent-encoded");
         }
         if (user.isPresent()
-                && FieldTypes.name(FieldType.INVALID_FIELD).read("user", user.get())
-                        instanceof Read.Bad<String> bad) {
+                && FieldTypes.name(FieldType.INVALID_FIELD).read("user", user.get()) instanceof Read.Bad<String> bad) {
             return new Read.Bad<>(bad.why());
         }
-        long end =
-                Math.min(
-                        Instant.now().getEpochSecond() + seconds.value(),
-                        key.expiresAtMillis() / 1_000);
+        long end = Math.min(Instant.now().getEpochSecond() + seconds.value(), key.expiresAtMillis() / 1_000);
         return scopes(request, key, user.isPresent())
-                .then(
-                        scopes ->
-                                Read.good(
-                                        new PageToken(
-                                                key.keyId(),
-                                                end,
-                                                scopes,
-                                                new AllowedPaths(List.copyOf(paths)),
-                                                user)));
+                .then(scopes ->
+                        Read.good(new PageToken(key.keyId(), end, scopes, new AllowedPaths(List.copyOf(paths)), user)));
     }
 
     /**
      * The scopes that are asked for. An end user by default reads and writes, as far as the key
      * does.
      */
-    private static Read<Set<Scope>> scopes(
-            HttpServerRequest request, Principal key, boolean isForUser) {
-        String words =
-                request.getParam(
-                        "scope", isForUser && has(key, Scope.WRITE) ? "read write" : "read");
+    private static Read<Set<Scope>> scopes(HttpServerRequest request, Principal key, boolean isForUser) {
+        String words = request.getParam("scope", isForUser && has(key, Scope.WRITE) ? "read write" : "read");
         if (!SCOPES.matcher(words).matches()) {
             return invalid("scope", "scope must be read, write or score, or several joined by +");
         }
@@ -104,8 +85,7 @@ final class TokenRequest {
         for (String word : words.split("[ +,]", -1)) {
             Scope scope = Grant.scope(word).orElseThrow();
             if (isForUser && scope == Scope.SCORE) {
-                return invalid(
-                        "scope", "an end user cannot submit scores: limit the token by path");
+                return invalid("scope", "an end user cannot submit scores: limit the token by path");
             }
             if (!has(key, scope)) {
                 return Read.bad(
@@ -128,9 +108,7 @@ final class TokenRequest {
                 return Optional.of(RequestReader.unknownField(name));
             }
             if (!name.equals("path") && request.params().getAll(name).size() > 1) {
-                return Optional.of(
-                        new Malformed(
-                                QueryString.REPEATED, name, name + " is given more than once"));
+                return Optional.of(new Malformed(QueryString.REPEATED, name, name + " is given more than once"));
             }
         }
         return Optional.empty();

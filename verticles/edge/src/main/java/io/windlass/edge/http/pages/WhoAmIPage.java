@@ -10,16 +10,14 @@ import io.windlass.kernel.endpoint.Principal;
 record WhoAmIPage(Callers callers) {
     void show(HttpServerRequest request, Caller caller) {
         Principal principal = caller.principal();
-        NodePages.json(
-                request.response(),
-                out -> {
-                    out.number("tenant", Integer.toUnsignedLong(principal.tenant()));
-                    if (!principal.keyId().isEmpty()) {
-                        out.text("key_id", principal.keyId());
-                    }
-                    principal.user().ifPresent(user -> out.text("user", user));
-                    out.texts("grants", principal.grants().stream().map(Grant::text).toList());
-                    out.flag("runs_cluster", callers.mayRunCluster(principal));
-                });
+        NodePages.json(request.response(), out -> {
+            out.number("tenant", Integer.toUnsignedLong(principal.tenant()));
+            if (!principal.keyId().isEmpty()) {
+                out.text("key_id", principal.keyId());
+            }
+            principal.user().ifPresent(user -> out.text("user", user));
+            out.texts("grants", principal.grants().stream().map(Grant::text).toList());
+            out.flag("runs_cluster", callers.mayRunCluster(principal));
+        });
     }
 }

@@ -40,11 +40,10 @@ record ConversationHandler<S>(
     private void open(HttpServerRequest request, Request read) {
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
-        desks.accept(
-                desk -> {
-                    request.resume();
-                    Responder.attempt(request.response(), () -> begin(request, read, desk));
-                });
+        desks.accept(desk -> {
+            request.resume();
+            Responder.attempt(request.response(), () -> begin(request, read, desk));
+        });
     }
 
     private void begin(HttpServerRequest request, Request read, Optional<OpenDesk> found) {
@@ -55,13 +54,10 @@ record ConversationHandler<S>(
             return;
         } else if (request.canUpgradeToWebSocket()) {
             // One write is in flight at a time: a slow client gets the newest state, not a backlog.
-            connections.upgrade(
-                    request,
-                    0,
-                    socket -> {
-                        LiveConnection client = begin(socket, read, found.get());
-                        socket.read(messageBytesMax, message -> client.hear(socket, message));
-                    });
+            connections.upgrade(request, 0, socket -> {
+                LiveConnection client = begin(socket, read, found.get());
+                socket.read(messageBytesMax, message -> client.hear(socket, message));
+            });
         } else if (request.method().equals(HttpMethod.HEAD)) {
             request.response().end();
         } else {

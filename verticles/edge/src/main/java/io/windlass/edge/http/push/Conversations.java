@@ -29,8 +29,7 @@ public final class Conversations {
     private final Set<PushConnection> open = new LinkedHashSet<>();
 
     /** Limits client messages to {@code messageBytesMax} bytes. */
-    public Conversations(
-            Service service, SharedHttp shared, Connections connections, int messageBytesMax) {
+    public Conversations(Service service, SharedHttp shared, Connections connections, int messageBytesMax) {
         this.service = service;
         this.shared = shared;
         this.connections = connections;
@@ -38,8 +37,7 @@ public final class Conversations {
     }
 
     /** Creates the handler for a conversation endpoint. */
-    public <S> HttpHandler handler(
-            Feature<S> feature, Endpoint<S> endpoint, Verb.Converse<S> verb) {
+    public <S> HttpHandler handler(Feature<S> feature, Endpoint<S> endpoint, Verb.Converse<S> verb) {
         return new ConversationHandler<>(
                 StreamReader.of(feature, endpoint, service, shared),
                 verb,
@@ -69,17 +67,15 @@ public final class Conversations {
         }
         int part = (all.size() + STEPS - 1) / STEPS;
         Promise<Void> done = Promise.promise();
-        vertx.setPeriodic(
-                STEP_MILLIS,
-                timer -> {
-                    for (int i = 0; i < part && !all.isEmpty(); i++) {
-                        all.remove().sendAway();
-                    }
-                    if (all.isEmpty()) {
-                        vertx.cancelTimer(timer);
-                        done.complete();
-                    }
-                });
+        vertx.setPeriodic(STEP_MILLIS, timer -> {
+            for (int i = 0; i < part && !all.isEmpty(); i++) {
+                all.remove().sendAway();
+            }
+            if (all.isEmpty()) {
+                vertx.cancelTimer(timer);
+                done.complete();
+            }
+        });
         return done.future();
     }
 }

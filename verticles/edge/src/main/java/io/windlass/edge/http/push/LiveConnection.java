@@ -73,10 +73,9 @@ final class LiveConnection implements LiveClient {
     void hear(TextSocket socket, byte[] text) {
         try {
             Read<Map<String, Object>> read = JsonReader.read(text);
-            Optional<Malformed> mistake =
-                    read instanceof Read.Good<Map<String, Object>> good
-                            ? conversation.hear(good.value(), desk.nowNanos())
-                            : Optional.of(((Read.Bad<Map<String, Object>>) read).why());
+            Optional<Malformed> mistake = read instanceof Read.Good<Map<String, Object>> good
+                    ? conversation.hear(good.value(), desk.nowNanos())
+                    : Optional.of(((Read.Bad<Map<String, Object>>) read).why());
             mistake.ifPresent(why -> refuse(socket, why));
             desk.wake();
         } catch (RuntimeException | Error exception) {
@@ -91,13 +90,12 @@ final class LiveConnection implements LiveClient {
             socket.close(TextSocket.CloseCode.POLICY, mistake.code());
             return;
         }
-        Document error =
-                out -> {
-                    out.text("op", "error");
-                    out.text("code", mistake.code());
-                    out.text("field", mistake.field());
-                    out.text("detail", mistake.detail());
-                };
+        Document error = out -> {
+            out.text("op", "error");
+            out.text("code", mistake.code());
+            out.text("field", mistake.field());
+            out.text("detail", mistake.detail());
+        };
         socket.send(LiveText.of(error));
         socket.flush();
     }

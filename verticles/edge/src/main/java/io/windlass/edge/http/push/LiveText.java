@@ -15,12 +15,11 @@ final class LiveText {
 
     /** The part of a message that all its clients share: all but the value of the last member. */
     static byte[] head(SharedMessage message, String name) {
-        return message.text(
-                document -> {
-                    String json = new String(of(document), StandardCharsets.UTF_8);
-                    String head = json.substring(0, json.length() - 1) + ",\"" + name + "\":";
-                    return head.getBytes(StandardCharsets.UTF_8);
-                });
+        return message.text(document -> {
+            String json = new String(of(document), StandardCharsets.UTF_8);
+            String head = json.substring(0, json.length() - 1) + ",\"" + name + "\":";
+            return head.getBytes(StandardCharsets.UTF_8);
+        });
     }
 
     /**

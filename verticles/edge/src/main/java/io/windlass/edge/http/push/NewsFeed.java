@@ -32,13 +32,11 @@ final class NewsFeed {
     /** Starts the feed; {@code watcher} creates the watch from the update callback. */
     void begin(Function<Consumer<List<Document>>, Watch> watcher) {
         watch = watcher.apply(this::send);
-        line.begin(
-                this::onDrained,
-                () -> {
-                    hasEnded = true;
-                    unread.release();
-                    watch.end();
-                });
+        line.begin(this::onDrained, () -> {
+            hasEnded = true;
+            unread.release();
+            watch.end();
+        });
     }
 
     private void send(List<Document> news) {

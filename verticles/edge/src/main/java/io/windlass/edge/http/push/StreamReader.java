@@ -26,17 +26,13 @@ import java.util.Optional;
  */
 record StreamReader(Permission permission, HttpGate gate, RequestReader reader) {
     /** The response while the node or the partition group is starting. */
-    static final Problem STARTING =
-            Problem.of(
-                    new Unavailable(
-                            Unavailable.Reason.STARTING,
-                            "the node, or a group of its partitions, is starting"));
+    static final Problem STARTING = Problem.of(
+            new Unavailable(Unavailable.Reason.STARTING, "the node, or a group of its partitions, is starting"));
 
     private static final byte[] NO_BODY = {};
 
     /** A reader of the requests to an endpoint. */
-    static StreamReader of(
-            Feature<?> feature, Endpoint<?> endpoint, Service service, SharedHttp shared) {
+    static StreamReader of(Feature<?> feature, Endpoint<?> endpoint, Service service, SharedHttp shared) {
         return new StreamReader(
                 Permission.of(feature.access(), endpoint),
                 new HttpGate(shared.callers()),
@@ -52,8 +48,7 @@ record StreamReader(Permission permission, HttpGate gate, RequestReader reader) 
             return Optional.empty();
         }
         String query = request.query() == null ? "" : request.query();
-        Read<Request> read =
-                reader.read(entry.caller().principal(), path, query, NO_BODY, Optional.empty());
+        Read<Request> read = reader.read(entry.caller().principal(), path, query, NO_BODY, Optional.empty());
         if (read instanceof Read.Bad<Request> bad) {
             Responder.send(request.response(), Problem.of(bad.why()));
             return Optional.empty();

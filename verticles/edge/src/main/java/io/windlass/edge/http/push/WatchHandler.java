@@ -77,14 +77,10 @@ public record WatchHandler<S>(
         Wanted<S> watch = new Wanted<>(watching, parsed);
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
-        service.call(
-                feature,
-                verb,
-                parsed,
-                reply -> {
-                    request.resume();
-                    Responder.attempt(request.response(), () -> answer(request, watch, reply));
-                });
+        service.call(feature, verb, parsed, reply -> {
+            request.resume();
+            Responder.attempt(request.response(), () -> answer(request, watch, reply));
+        });
     }
 
     private void answer(HttpServerRequest request, Wanted<S> watch, Reply reply) {
@@ -101,13 +97,10 @@ public record WatchHandler<S>(
             return;
         }
         if (request.canUpgradeToWebSocket()) {
-            connections.upgrade(
-                    request,
-                    QUEUE_BYTES,
-                    socket -> {
-                        begin(socket, watch);
-                        socket.read(RENEWAL_BYTES_MAX, ignored -> {});
-                    });
+            connections.upgrade(request, QUEUE_BYTES, socket -> {
+                begin(socket, watch);
+                socket.read(RENEWAL_BYTES_MAX, ignored -> {});
+            });
         } else {
             EventStream events = new EventStream(request);
             if (request.method().equals(HttpMethod.HEAD)) {

@@ -21,8 +21,7 @@ import java.util.Optional;
  * @param body as in HTTP, a problem document included
  * @param tail the members that correspond to HTTP headers
  */
-record StreamAnswer(String op, Optional<String> id, int status, Document body, Document tail)
-        implements Document {
+record StreamAnswer(String op, Optional<String> id, int status, Document body, Document tail) implements Document {
     private static final Document NOTHING = out -> {};
 
     /** Marks a request that was served and needs no response. */
@@ -35,8 +34,7 @@ record StreamAnswer(String op, Optional<String> id, int status, Document body, D
 
     /** The response to a refused request. */
     static StreamAnswer reply(String id, Problem problem) {
-        return new StreamAnswer(
-                "reply", Optional.of(id), problem.status(), problem, retryAfter(problem));
+        return new StreamAnswer("reply", Optional.of(id), problem.status(), problem, retryAfter(problem));
     }
 
     /** The response after an exception; {@code id} is empty if it had not been parsed yet. */
@@ -48,22 +46,13 @@ record StreamAnswer(String op, Optional<String> id, int status, Document body, D
     static StreamAnswer reply(String id, Reply reply) {
         if (!(reply.answer() instanceof Answer.Accepted accepted)) {
             Problem problem = Problem.of(reply.answer());
-            return new StreamAnswer(
-                    "reply",
-                    Optional.of(id),
-                    problem.status(),
-                    problem,
-                    out -> {
-                        where(reply, out);
-                        retryAfter(problem).write(out);
-                    });
+            return new StreamAnswer("reply", Optional.of(id), problem.status(), problem, out -> {
+                where(reply, out);
+                retryAfter(problem).write(out);
+            });
         }
         return new StreamAnswer(
-                "reply",
-                Optional.of(id),
-                accepted.success().status(),
-                accepted.document(),
-                out -> where(reply, out));
+                "reply", Optional.of(id), accepted.success().status(), accepted.document(), out -> where(reply, out));
     }
 
     @Override

@@ -21,10 +21,7 @@ public final class StreamHandler implements HttpHandler {
 
     /** Serves the handlers of {@code handlers} that belong to endpoints. */
     public StreamHandler(
-            PathTrie<HttpHandler> handlers,
-            Callers callers,
-            StreamLimits limits,
-            Connections connections) {
+            PathTrie<HttpHandler> handlers, Callers callers, StreamLimits limits, Connections connections) {
         this.handlers = handlers;
         this.gate = new HttpGate(callers);
         this.limits = limits;
@@ -37,9 +34,7 @@ public final class StreamHandler implements HttpHandler {
             request.response()
                     .putHeader(HttpHeaders.UPGRADE, "websocket")
                     .putHeader(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE);
-            Responder.send(
-                    request.response(),
-                    Problem.of(ProblemKind.UPGRADE_REQUIRED, "open a WebSocket here"));
+            Responder.send(request.response(), Problem.of(ProblemKind.UPGRADE_REQUIRED, "open a WebSocket here"));
             return;
         }
         HttpGate.Entry entry = gate.identify(request);
@@ -48,9 +43,6 @@ public final class StreamHandler implements HttpHandler {
             return;
         }
         StreamService service = new StreamService(handlers, entry.caller());
-        connections.upgrade(
-                request,
-                limits.queueBytes(),
-                socket -> new StreamSocket(socket, service, limits).begin());
+        connections.upgrade(request, limits.queueBytes(), socket -> new StreamSocket(socket, service, limits).begin());
     }
 }

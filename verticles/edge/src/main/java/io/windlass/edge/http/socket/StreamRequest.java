@@ -30,9 +30,7 @@ record StreamRequest(String endpoint, Map<String, Object> body) {
 
     /** The id that the answer repeats: a text of 1 to 64 characters. */
     static Optional<String> id(Map<String, Object> message) {
-        return message.get("id") instanceof String id
-                        && !id.isEmpty()
-                        && id.length() <= ID_CHARS_MAX
+        return message.get("id") instanceof String id && !id.isEmpty() && id.length() <= ID_CHARS_MAX
                 ? Optional.of(id)
                 : Optional.empty();
     }
@@ -41,18 +39,12 @@ record StreamRequest(String endpoint, Map<String, Object> body) {
     static Read<StreamRequest> read(Map<String, Object> message) {
         for (String name : message.keySet()) {
             if (!MEMBERS.contains(name)) {
-                return Read.bad(
-                        RequestReader.UNKNOWN_FIELD,
-                        Malformed.escaped(name),
-                        "a message has no such member");
+                return Read.bad(RequestReader.UNKNOWN_FIELD, Malformed.escaped(name), "a message has no such member");
             }
         }
         Object op = message.get("op");
         if (!QUERY.equals(op) && !SUBMIT.equals(op)) {
-            return Read.bad(
-                    ProblemKind.UNKNOWN_OP,
-                    "op",
-                    "op must be submit, query, subscribe or unsubscribe");
+            return Read.bad(ProblemKind.UNKNOWN_OP, "op", "op must be submit, query, subscribe or unsubscribe");
         }
         if (!(message.get("endpoint") instanceof String endpoint) || endpoint.indexOf(' ') <= 0) {
             return invalid("endpoint", "endpoint must be a method, a space and a path");

@@ -39,8 +39,7 @@ final class StreamService {
         one.attempt(() -> read(bytes, events, one));
     }
 
-    private static OneAnswer<StreamAnswer> answer(
-            Optional<String> id, Consumer<StreamAnswer> onAnswer) {
+    private static OneAnswer<StreamAnswer> answer(Optional<String> id, Consumer<StreamAnswer> onAnswer) {
         return new OneAnswer<>(InternalErrors.HTTP, () -> StreamAnswer.failed(id), onAnswer);
     }
 
@@ -53,17 +52,15 @@ final class StreamService {
         Map<String, Object> message = ((Read.Good<Map<String, Object>>) read).value();
         Optional<String> id = StreamRequest.id(message);
         if (id.isPresent() && Subscriptions.isAbout(message)) {
-            answer.accept(
-                    subscriptions
-                            .take(message, id.get(), events)
-                            .map(problem -> StreamAnswer.reply(id.get(), problem))
-                            .orElse(StreamAnswer.NONE));
+            answer.accept(subscriptions
+                    .take(message, id.get(), events)
+                    .map(problem -> StreamAnswer.reply(id.get(), problem))
+                    .orElse(StreamAnswer.NONE));
             return;
         }
-        Read<StreamRequest> request =
-                id.isEmpty()
-                        ? Read.bad("invalid-id", "id", "id must be a text of 1 to 64 characters")
-                        : StreamRequest.read(message);
+        Read<StreamRequest> request = id.isEmpty()
+                ? Read.bad("invalid-id", "id", "id must be a text of 1 to 64 characters")
+                : StreamRequest.read(message);
         if (request instanceof Read.Bad<StreamRequest> bad) {
             answer.accept(StreamAnswer.error(id, Problem.of(bad.why())));
         } else {
@@ -73,29 +70,22 @@ final class StreamService {
 
     private void serve(StreamRequest request, String id, Consumer<StreamAnswer> onAnswer) {
         OneAnswer<StreamAnswer> answer = answer(Optional.of(id), onAnswer);
-        answer.attempt(
-                () ->
-                        find(request, id, answer)
-                                .map(problem -> StreamAnswer.reply(id, problem))
-                                .ifPresent(answer));
+        answer.attempt(() -> find(request, id, answer)
+                .map(problem -> StreamAnswer.reply(id, problem))
+                .ifPresent(answer));
     }
 
-    private Optional<Problem> find(
-            StreamRequest request, String id, Consumer<StreamAnswer> answer) {
+    private Optional<Problem> find(StreamRequest request, String id, Consumer<StreamAnswer> answer) {
         PathTrie.Match<HttpHandler> match = handlers.find(request.method(), request.path());
         if (match instanceof PathTrie.Match.Found<HttpHandler> found
                 && found.target() instanceof EndpointHandler<?> handler) {
-            return call(
-                    handler, found, request, reply -> answer.accept(StreamAnswer.reply(id, reply)));
+            return call(handler, found, request, reply -> answer.accept(StreamAnswer.reply(id, reply)));
         } else if (match instanceof PathTrie.Match.OtherMethod<HttpHandler> other) {
             String allowed = String.join(", ", other.allowed());
-            return Optional.of(
-                    Problem.of(ProblemKind.METHOD_NOT_ALLOWED, "the path takes " + allowed));
+            return Optional.of(Problem.of(ProblemKind.METHOD_NOT_ALLOWED, "the path takes " + allowed));
         } else if (match instanceof PathTrie.Match.BadEncoding<HttpHandler>) {
-            return Optional.of(
-                    Problem.of(
-                            ProblemKind.ofMalformed(QueryString.MALFORMED),
-                            "the path is not percent-encoded UTF-8"));
+            return Optional.of(Problem.of(
+                    ProblemKind.ofMalformed(QueryString.MALFORMED), "the path is not percent-encoded UTF-8"));
         }
         return Optional.of(Problem.of(ProblemKind.NOT_FOUND, "there is no endpoint at this path"));
     }
@@ -106,28 +96,19 @@ final class StreamService {
             StreamRequest request,
             Consumer<Reply> onReply) {
         long startNanos = System.nanoTime();
-        Optional<Problem> refusal =
-                Gate.refuse(caller, request.path(), request.query())
-                        .or(() -> Gate.refuse(caller, handler.call().permission()));
+        Optional<Problem> refusal = Gate.refuse(caller, request.path(), request.query())
+                .or(() -> Gate.refuse(caller, handler.call().permission()));
         if (refusal.isEmpty()) {
-            refusal =
-                    handler.call()
-                            .serve(
-                                    caller,
-                                    handler.call()
-                                            .reader()
-                                            .read(
-                                                    caller.principal(),
-                                                    found.values(),
-                                                    request.query(),
-                                                    request.body()),
-                                    reply -> {
-                                        handler.meter()
-                                                .answered(
-                                                        Problem.statusOf(reply.answer()),
-                                                        startNanos);
-                                        onReply.accept(reply);
-                                    });
+            refusal = handler.call()
+                    .serve(
+                            caller,
+                            handler.call()
+                                    .reader()
+                                    .read(caller.principal(), found.values(), request.query(), request.body()),
+                            reply -> {
+                                handler.meter().answered(Problem.statusOf(reply.answer()), startNanos);
+                                onReply.accept(reply);
+                            });
         }
         refusal.ifPresent(problem -> handler.meter().answered(problem.status(), startNanos));
         return refusal;

@@ -90,10 +90,8 @@ final class StreamSocket implements Subscriptions.Outlet {
         }
         boolean isFull = socket.isFull();
         if (isFull && slowTimer == NO_TIMER) {
-            slowTimer =
-                    vertx.setTimer(
-                            limits.slow().toMillis(),
-                            tooLong -> socket.abort(TextSocket.CloseCode.POLICY, "slow-reader"));
+            slowTimer = vertx.setTimer(
+                    limits.slow().toMillis(), tooLong -> socket.abort(TextSocket.CloseCode.POLICY, "slow-reader"));
         } else if (!isFull) {
             stopTimer();
         }

@@ -36,8 +36,7 @@ final class Subscriptions {
     private static final String SUBSCRIBE = "subscribe";
     private static final String UNSUBSCRIBE = "unsubscribe";
     private static final String PATH = "/v1/events";
-    private static final List<String> MEMBERS =
-            List.of("op", "id", "features", "from", "types", "account_id");
+    private static final List<String> MEMBERS = List.of("op", "id", "features", "from", "types", "account_id");
     private static final int COUNT_MAX = 16;
     private static final int UNAVAILABLE = 503;
 
@@ -69,8 +68,9 @@ final class Subscriptions {
 
     /** Starts or ends a subscription; returns a problem if it is refused. */
     Optional<Problem> take(Map<String, Object> message, String id, Outlet outlet) {
-        Optional<String> unknown =
-                message.keySet().stream().filter(name -> !MEMBERS.contains(name)).findFirst();
+        Optional<String> unknown = message.keySet().stream()
+                .filter(name -> !MEMBERS.contains(name))
+                .findFirst();
         if (unknown.isPresent()) {
             return unknown.map(name -> Problem.of(RequestReader.unknownField(name)));
         }
@@ -81,10 +81,7 @@ final class Subscriptions {
         if (open.containsKey(id) || open.size() == COUNT_MAX) {
             return invalid("id", "a connection has 16 subscriptions at most, each with its own id");
         }
-        String query =
-                parameter(message, "from")
-                        + parameter(message, "types")
-                        + parameter(message, "account_id");
+        String query = parameter(message, "from") + parameter(message, "types") + parameter(message, "account_id");
         Optional<Problem> outOfReach = Gate.refuse(caller, PATH, query);
         if (outOfReach.isPresent()) {
             return outOfReach;
@@ -103,12 +100,7 @@ final class Subscriptions {
             return refusal;
         }
         ListPages pages =
-                new ListPages(
-                        handler.call(),
-                        handler.rows().orElseThrow(),
-                        caller,
-                        List.of(),
-                        Optional.empty());
+                new ListPages(handler.call(), handler.rows().orElseThrow(), caller, List.of(), Optional.empty());
         Subscription subscription = new Subscription(id, pages, outlet);
         open.put(id, subscription);
         subscription.next(query);
@@ -124,9 +116,7 @@ final class Subscriptions {
         if (value instanceof List<?> items) {
             value = String.join(",", items.stream().map(String::valueOf).toList());
         }
-        return value == null
-                ? ""
-                : name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8) + "&";
+        return value == null ? "" : name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8) + "&";
     }
 
     private final class Subscription {
@@ -157,14 +147,9 @@ final class Subscriptions {
                 return;
             }
             if (last.isPresent()) {
-                pages.follow(
-                        query,
-                        last.get(),
-                        page -> send(query, page),
-                        problem -> fail(query, problem));
+                pages.follow(query, last.get(), page -> send(query, page), problem -> fail(query, problem));
             } else {
-                pages.ask(
-                        query, (page, reply) -> send(query, page), problem -> fail(query, problem));
+                pages.ask(query, (page, reply) -> send(query, page), problem -> fail(query, problem));
             }
         }
 
@@ -173,12 +158,11 @@ final class Subscriptions {
                 return;
             }
             for (Document row : page.rows()) {
-                outlet.send(
-                        out -> {
-                            out.text("op", "event");
-                            out.text("id", id);
-                            row.write(out);
-                        });
+                outlet.send(out -> {
+                    out.text("op", "event");
+                    out.text("id", id);
+                    row.write(out);
+                });
             }
             last = Optional.of(page);
             pauses.polled(page.rows().size());

@@ -9,19 +9,18 @@ import java.util.Optional;
  */
 public interface Directory {
     /** An empty directory, used when none is configured. */
-    Directory NONE =
-            new Directory() {
-                @Override
-                public void announce(int partition, int term) {}
+    Directory NONE = new Directory() {
+        @Override
+        public void announce(int partition, int term) {}
 
-                @Override
-                public Optional<String> leader(int partition) {
-                    return Optional.empty();
-                }
+        @Override
+        public Optional<String> leader(int partition) {
+            return Optional.empty();
+        }
 
-                @Override
-                public void stop() {}
-            };
+        @Override
+        public void stop() {}
+    };
 
     /** Announces asynchronously that this node leads {@code partition} in {@code term}. */
     void announce(int partition, int term);

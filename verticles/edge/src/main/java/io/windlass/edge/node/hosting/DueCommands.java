@@ -29,11 +29,8 @@ final class DueCommands {
         this.features = features;
         this.clock = clock;
         for (Feature<?> feature : features) {
-            jobs.add(
-                    new JobRunner<>(
-                            feature,
-                            clock,
-                            why -> LOG.info("{}: a job has to pause: {}", feature.name(), why)));
+            jobs.add(new JobRunner<>(
+                    feature, clock, why -> LOG.info("{}: a job has to pause: {}", feature.name(), why)));
         }
     }
 
@@ -66,20 +63,15 @@ final class DueCommands {
                 });
     }
 
-    private static <S> void submitAfter(
-            LoggedEvents.Maker<S> read, Feature<S> feature, Partition partition) {
+    private static <S> void submitAfter(LoggedEvents.Maker<S> read, Feature<S> feature, Partition partition) {
         List<Command<S>> made = new ArrayList<>();
-        Finding.Trace<S> trace =
-                log -> {
-                    made.add(read.make(log));
-                    return rows -> new Finding.Found<>(NOTHING);
-                };
-        partition.ask(
-                feature,
-                (rows, now) -> new Finding.Traced<>(trace),
-                reply -> {
-                    made.forEach(command -> partition.submit(feature, command, done -> {}));
-                    partition.tick();
-                });
+        Finding.Trace<S> trace = log -> {
+            made.add(read.make(log));
+            return rows -> new Finding.Found<>(NOTHING);
+        };
+        partition.ask(feature, (rows, now) -> new Finding.Traced<>(trace), reply -> {
+            made.forEach(command -> partition.submit(feature, command, done -> {}));
+            partition.tick();
+        });
     }
 }

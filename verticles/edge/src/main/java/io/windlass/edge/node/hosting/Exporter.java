@@ -86,9 +86,7 @@ final class Exporter {
             }
         } else if (taken < partition.committed().sequence()) {
             isBusy = true;
-            partition
-                    .events()
-                    .behind(taken, sink.takesBusinessEvents(), batch -> send(partition, batch));
+            partition.events().behind(taken, sink.takesBusinessEvents(), batch -> send(partition, batch));
         } else if (isBehind) {
             isBehind = false;
             sink.caughtUp(partition.committed().partition());
@@ -106,12 +104,10 @@ final class Exporter {
         sink.reached(
                 partition.committed().partition(),
                 noted,
-                known ->
-                        loop.execute(
-                                () -> {
-                                    taken = sink.isIdle() ? newest : known;
-                                    next(partition);
-                                }));
+                known -> loop.execute(() -> {
+                    taken = sink.isIdle() ? newest : known;
+                    next(partition);
+                }));
     }
 
     private void send(Partition partition, EventFeed.Batch batch) {
@@ -122,19 +118,17 @@ final class Exporter {
         }
         sink.take(
                 batch.notices(),
-                isDone ->
-                        loop.execute(
-                                () -> {
-                                    if (isDone) {
-                                        taken = batch.last();
-                                        pauseNanos = PAUSE_NANOS_MIN;
-                                        noteLater(partition);
-                                        next(partition);
-                                    } else {
-                                        loop.schedule(() -> ask(partition, taken), pauseNanos);
-                                        pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
-                                    }
-                                }));
+                isDone -> loop.execute(() -> {
+                    if (isDone) {
+                        taken = batch.last();
+                        pauseNanos = PAUSE_NANOS_MIN;
+                        noteLater(partition);
+                        next(partition);
+                    } else {
+                        loop.schedule(() -> ask(partition, taken), pauseNanos);
+                        pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+                    }
+                }));
     }
 
     private void noteLater(Partition partition) {

@@ -27,11 +27,9 @@ final class Lateness {
     /** Sets a one-shot timer, so that a delayed loop does not catch up on missed runs. */
     private void wind() {
         dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(periodMillis);
-        vertx.setTimer(
-                periodMillis,
-                timer -> {
-                    onRun.accept(Math.max(0, System.nanoTime() - dueNanos));
-                    wind();
-                });
+        vertx.setTimer(periodMillis, timer -> {
+            onRun.accept(Math.max(0, System.nanoTime() - dueNanos));
+            wind();
+        });
     }
 }

@@ -46,14 +46,13 @@ public final class LoopLag extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Timer meter =
-                Timer.builder("windlass.loop.lag")
-                        .description("Event loop lag, measured with a timer of 5 ms")
-                        .tag("loop", Thread.currentThread().getName())
-                        .serviceLevelObjectives(STEPS)
-                        .distributionStatisticExpiry(PART)
-                        .distributionStatisticBufferLength(PARTS)
-                        .register(registry);
+        Timer meter = Timer.builder("windlass.loop.lag")
+                .description("Event loop lag, measured with a timer of 5 ms")
+                .tag("loop", Thread.currentThread().getName())
+                .serviceLevelObjectives(STEPS)
+                .distributionStatisticExpiry(PART)
+                .distributionStatisticBufferLength(PARTS)
+                .register(registry);
         Lateness.measure(vertx, PERIOD_MILLIS, nanos -> meter.record(nanos, TimeUnit.NANOSECONDS));
         return Future.succeededFuture();
     }

@@ -28,12 +28,7 @@ public final class Mailbox<T> {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicBoolean awake = new AtomicBoolean();
 
-    public Mailbox(
-            Loop loop,
-            long bytesMax,
-            ToIntFunction<T> weight,
-            Consumer<T> receiver,
-            Runnable afterBatch) {
+    public Mailbox(Loop loop, long bytesMax, ToIntFunction<T> weight, Consumer<T> receiver, Runnable afterBatch) {
         this.loop = loop;
         this.bytesMax = bytesMax;
         this.weight = weight;

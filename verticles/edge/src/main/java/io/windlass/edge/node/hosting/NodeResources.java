@@ -36,12 +36,6 @@ public record NodeResources(
             Directory directory,
             IntFunction<List<EventSink>> sinks) {
         return new NodeResources(
-                disk,
-                new SystemClock(),
-                new SecureRandom()::nextLong,
-                pinning,
-                links,
-                directory,
-                sinks);
+                disk, new SystemClock(), new SecureRandom()::nextLong, pinning, links, directory, sinks);
     }
 }

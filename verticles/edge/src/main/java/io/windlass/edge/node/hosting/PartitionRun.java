@@ -73,42 +73,33 @@ final class PartitionRun {
         raftLoop = new RunLoop(loops.raft(), this::failThere);
         readerLoop = new RunLoop(loops.reader(), this::failThere);
         historyLoop = new RunLoop(loops.history(), this::failThere);
-        PartitionPorts world =
-                new PartitionPorts(
-                        machine.disk(),
-                        machine.clock(),
-                        machine.entropy(),
-                        partitionLoop,
-                        raftLoop,
-                        readerLoop,
-                        historyLoop,
-                        machine.links().apply(settings.number()));
+        PartitionPorts world = new PartitionPorts(
+                machine.disk(),
+                machine.clock(),
+                machine.entropy(),
+                partitionLoop,
+                raftLoop,
+                readerLoop,
+                historyLoop,
+                machine.links().apply(settings.number()));
         log = new LogReader(machine.disk(), settings.raft().log());
-        consensus =
-                new WatchedConsensus(
-                        member.apply(world, settings.raft()),
-                        settings.raft().nodes().size() == 1,
-                        lasting.leadership(),
-                        lasting.gate(),
-                        () -> committed(lasting));
+        consensus = new WatchedConsensus(
+                member.apply(world, settings.raft()),
+                settings.raft().nodes().size() == 1,
+                lasting.leadership(),
+                lasting.gate(),
+                () -> committed(lasting));
         exporters = exporters(machine, settings, lasting.leadership());
-        partition =
-                new Partition(
-                        settings.number(),
-                        settings.features(),
-                        world,
-                        consensus,
-                        log,
-                        settings.limits(),
-                        lasting.observer());
+        partition = new Partition(
+                settings.number(), settings.features(), world, consensus, log, settings.limits(), lasting.observer());
     }
 
-    private List<Exporter> exporters(
-            NodeResources machine, PartitionSettings settings, KnownLeader leadership) {
+    private List<Exporter> exporters(NodeResources machine, PartitionSettings settings, KnownLeader leadership) {
         if (!settings.features().contains(ExportFeature.ONLY)) {
             return List.of();
         }
-        int format = settings.features().stream().mapToInt(Feature::toldFrom).max().orElseThrow();
+        int format =
+                settings.features().stream().mapToInt(Feature::toldFrom).max().orElseThrow();
         return machine.sinks().apply(settings.number()).stream()
                 .map(sink -> new Exporter(sink, format, partitionLoop, leadership))
                 .toList();
@@ -145,13 +136,10 @@ final class PartitionRun {
         if (!isEnding) {
             isEnding = true;
             exporters.forEach(Exporter::end);
-            partition.stop(
-                    () ->
-                            readerLoop.execute(
-                                    () -> {
-                                        closeLog();
-                                        raftLoop.execute(() -> partitionLoop.execute(this::ended));
-                                    }));
+            partition.stop(() -> readerLoop.execute(() -> {
+                closeLog();
+                raftLoop.execute(() -> partitionLoop.execute(this::ended));
+            }));
         }
         return over.future();
     }

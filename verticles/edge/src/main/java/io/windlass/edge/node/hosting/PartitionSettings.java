@@ -13,8 +13,7 @@ import java.util.List;
  * @param raft its Raft settings, including its number and log location
  * @param limits the bounds of its queues
  */
-public record PartitionSettings(
-        String group, List<Feature<?>> features, RaftSettings raft, Limits limits) {
+public record PartitionSettings(String group, List<Feature<?>> features, RaftSettings raft, Limits limits) {
     /** The partition's number. */
     public int number() {
         return raft.log().partition();

@@ -93,74 +93,56 @@ public final class PartitionVerticle extends VerticleBase {
         Loop loop = new ContextLoop(context);
         Limits limits = settings.limits();
         watches = new Watches(loop);
-        gate =
-                new ReadGate(
-                        onDone -> consensus().confirm(onDone),
-                        loop,
-                        limits.lookups(),
-                        limits.waitNanos());
-        mailbox =
-                new Mailbox<>(
-                        loop,
-                        limits.mailboxBytes(),
-                        PartitionTask::bytes,
-                        errand -> errand.run(run.orElseThrow().partition()),
-                        () -> run.ifPresent(running -> running.partition().tick()));
+        gate = new ReadGate(onDone -> consensus().confirm(onDone), loop, limits.lookups(), limits.waitNanos());
+        mailbox = new Mailbox<>(
+                loop,
+                limits.mailboxBytes(),
+                PartitionTask::bytes,
+                errand -> errand.run(run.orElseThrow().partition()),
+                () -> run.ifPresent(running -> running.partition().tick()));
         due = new DueCommands(settings.features(), machine.clock());
         replica.ifPresent(this::begin);
 
         long period = TimeUnit.NANOSECONDS.toMillis(DueCommands.PERIOD_NANOS);
-        vertx.setPeriodic(
-                period,
-                timer -> {
-                    if (leadership.isHere()) {
-                        PartitionRun leading = run.orElseThrow();
-                        due.submit(leading.partition());
-                        leading.export();
-                        onCommit.accept(leading.partition());
-                    }
-                });
+        vertx.setPeriodic(period, timer -> {
+            if (leadership.isHere()) {
+                PartitionRun leading = run.orElseThrow();
+                due.submit(leading.partition());
+                leading.export();
+                onCommit.accept(leading.partition());
+            }
+        });
         return Future.succeededFuture();
     }
 
     /** Starts a replica; its observer is notified when it is ready. Any thread. */
     public Future<Void> attach(Replica own) {
-        return onLoop(
-                () -> {
-                    replica = Optional.of(own);
-                    beginAgain();
-                    return Future.succeededFuture();
-                });
+        return onLoop(() -> {
+            replica = Optional.of(own);
+            beginAgain();
+            return Future.succeededFuture();
+        });
     }
 
     /** Lets the replica answer reads, since it has caught up. Any thread. */
     public Future<Void> serve() {
-        return onLoop(
-                () -> {
-                    local(hasReplica);
-                    return Future.succeededFuture();
-                });
+        return onLoop(() -> {
+            local(hasReplica);
+            return Future.succeededFuture();
+        });
     }
 
     /** Ends the replica, and completes when its files are closed. Any thread. */
     public Future<Void> detach() {
-        return onLoop(
-                () -> {
-                    hasReplica = false;
-                    replica = Optional.empty();
-                    local(false);
-                    long wait = TimeUnit.NANOSECONDS.toMillis(settings.limits().waitNanos());
-                    Optional<PartitionRun> last = run;
-                    return end().onSuccess(
-                                    done ->
-                                            vertx.setTimer(
-                                                    2 * wait,
-                                                    timer ->
-                                                            run =
-                                                                    run.equals(last)
-                                                                            ? Optional.empty()
-                                                                            : run));
-                });
+        return onLoop(() -> {
+            hasReplica = false;
+            replica = Optional.empty();
+            local(false);
+            long wait = TimeUnit.NANOSECONDS.toMillis(settings.limits().waitNanos());
+            Optional<PartitionRun> last = run;
+            return end().onSuccess(
+                            done -> vertx.setTimer(2 * wait, timer -> run = run.equals(last) ? Optional.empty() : run));
+        });
     }
 
     private Future<Void> onLoop(Supplier<Future<Void>> work) {
@@ -177,22 +159,17 @@ public final class PartitionVerticle extends VerticleBase {
     }
 
     private void begin(Replica own) {
-        PartitionRun next =
-                new PartitionRun(
-                        machine,
-                        own.settings(),
-                        new PartitionRun.Loops(
-                                new ContextLoop(context),
-                                own.raft().loop(),
-                                own.reader().loop(),
-                                own.history().loop()),
-                        new PartitionRun.Lasting(
-                                leadership,
-                                gate,
-                                watches,
-                                own.observer(),
-                                partition -> onCommit.accept(partition)),
-                        own.member());
+        PartitionRun next = new PartitionRun(
+                machine,
+                own.settings(),
+                new PartitionRun.Loops(
+                        new ContextLoop(context),
+                        own.raft().loop(),
+                        own.reader().loop(),
+                        own.history().loop()),
+                new PartitionRun.Lasting(
+                        leadership, gate, watches, own.observer(), partition -> onCommit.accept(partition)),
+                own.member());
         run = Optional.of(next);
         hasReplica = true;
         next.start();
@@ -294,11 +271,7 @@ public final class PartitionVerticle extends VerticleBase {
      */
     public boolean read(Freshness freshness, Consumer<Optional<Partition>> reader) {
         return send(
-                here ->
-                        gate.pass(
-                                here,
-                                freshness,
-                                isFresh -> reader.accept(isFresh ? readable() : Optional.empty())));
+                here -> gate.pass(here, freshness, isFresh -> reader.accept(isFresh ? readable() : Optional.empty())));
     }
 
     /** The partition may have been started again while a read waited. */

@@ -41,11 +41,10 @@ public final class Pinning {
     /** Enables pinning, unless the allowed processors cannot be determined. */
     public static Pinning on() {
         try (var lines = Files.lines(STATUS)) {
-            return new Pinning(
-                    lines.filter(line -> line.startsWith(ALLOWED))
-                            .findFirst()
-                            .map(line -> numbers(line.substring(ALLOWED.length()).strip()))
-                            .orElse(List.of()));
+            return new Pinning(lines.filter(line -> line.startsWith(ALLOWED))
+                    .findFirst()
+                    .map(line -> numbers(line.substring(ALLOWED.length()).strip()))
+                    .orElse(List.of()));
         } catch (IOException e) {
             LOG.info("threads are not bound to processors: {}", e.toString());
             return off();
@@ -74,11 +73,10 @@ public final class Pinning {
         String name = Thread.currentThread().getName();
         try {
             String thread = Files.readSymbolicLink(THREAD).getFileName().toString();
-            Process taskset =
-                    new ProcessBuilder("taskset", "-pc", Integer.toString(processor), thread)
-                            .redirectErrorStream(true)
-                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                            .start();
+            Process taskset = new ProcessBuilder("taskset", "-pc", Integer.toString(processor), thread)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
             if (taskset.waitFor(WAIT_SECONDS, TimeUnit.SECONDS) && taskset.exitValue() == 0) {
                 LOG.info("{} runs on processor {}", name, processor);
                 return Optional.of(processor);

@@ -15,8 +15,7 @@ final class ReadGate {
     private final Loop loop;
     private final int waitingMax;
     private final long waitNanos;
-    private final PriorityQueue<Waiting> waiting =
-            new PriorityQueue<>(Comparator.comparingLong(Waiting::sequence));
+    private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(Comparator.comparingLong(Waiting::sequence));
     private final StrongReads strong;
 
     private record Waiting(long sequence, Consumer<Boolean> then) {}

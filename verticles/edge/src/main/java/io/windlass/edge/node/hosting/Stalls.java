@@ -22,11 +22,10 @@ public final class Stalls extends VerticleBase {
     /** A meter for the thread of a partition; it does not count yet. */
     public Stalls(MeterRegistry registry, int partition) {
         super();
-        this.counter =
-                Counter.builder("windlass.stalls")
-                        .description("Stalls of the Raft thread of 0.3 s or longer")
-                        .tag("partition", Integer.toString(partition))
-                        .register(registry);
+        this.counter = Counter.builder("windlass.stalls")
+                .description("Stalls of the Raft thread of 0.3 s or longer")
+                .tag("partition", Integer.toString(partition))
+                .register(registry);
     }
 
     /** Counts from now on: the partition has started. Any thread. */
@@ -36,15 +35,12 @@ public final class Stalls extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Lateness.measure(
-                vertx,
-                PERIOD_MILLIS,
-                nanos -> {
-                    if (nanos >= STALL_NANOS && isCounting) {
-                        counter.increment();
-                    }
-                    isCounting = hasBegun;
-                });
+        Lateness.measure(vertx, PERIOD_MILLIS, nanos -> {
+            if (nanos >= STALL_NANOS && isCounting) {
+                counter.increment();
+            }
+            isCounting = hasBegun;
+        });
         return Future.succeededFuture();
     }
 }

@@ -23,12 +23,7 @@ final class WatchedConsensus extends DelegatingConsensus {
      * @param isAlone whether the group has no other member
      * @param onCommit called on the partition's loop after each commit
      */
-    WatchedConsensus(
-            Consensus consensus,
-            boolean isAlone,
-            KnownLeader leadership,
-            ReadGate gate,
-            Runnable onCommit) {
+    WatchedConsensus(Consensus consensus, boolean isAlone, KnownLeader leadership, ReadGate gate, Runnable onCommit) {
         super(consensus);
         this.isAlone = isAlone;
         this.onCommit = onCommit;

@@ -200,8 +200,7 @@ public final class Watches {
 
         private void look(S rows) {
             try {
-                List<Document> news =
-                        hasRoom ? feature.read(rows, () -> watcher.news(rows)) : List.of();
+                List<Document> news = hasRoom ? feature.read(rows, () -> watcher.news(rows)) : List.of();
                 if (!news.isEmpty()) {
                     hasRoom = false;
                     onNews.accept(news);

@@ -39,10 +39,9 @@ final class WorkerLoop implements Loop {
             loop.schedule(task, delayNanos);
             return;
         }
-        execute(
-                () -> {
-                    LockSupport.parkNanos(delayNanos);
-                    task.run();
-                });
+        execute(() -> {
+            LockSupport.parkNanos(delayNanos);
+            task.run();
+        });
     }
 }

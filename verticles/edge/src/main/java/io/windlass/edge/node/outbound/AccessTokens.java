@@ -43,9 +43,7 @@ final class AccessTokens {
                 || token.failed()
                 || (token.succeeded() && token.result().endNanos() - System.nanoTime() < 0)) {
             // Servers take the client's secret either in the header or in the form.
-            token =
-                    ask(key, true, timeoutMillis)
-                            .recover(refused -> ask(key, false, timeoutMillis));
+            token = ask(key, true, timeoutMillis).recover(refused -> ask(key, false, timeoutMillis));
         }
         tokens.put(key, token);
         if (tokens.size() > TOKENS_MAX) {
@@ -62,19 +60,18 @@ final class AccessTokens {
         Map<String, String> headers = new HashMap<>();
         headers.put("Content-Type", "application/x-www-form-urlencoded");
         if (isInHeader) {
-            String login = encoded(grant.id().text()) + ":" + encoded(grant.secret().text());
+            String login =
+                    encoded(grant.id().text()) + ":" + encoded(grant.secret().text());
             headers.put("Authorization", Egress.basic(login));
         } else {
             form.put("client_id", grant.id().text());
             form.put("client_secret", grant.secret().text());
         }
-        String body =
-                form.entrySet().stream()
-                        .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
-                        .collect(Collectors.joining("&"));
-        HttpCall call =
-                new HttpCall("POST", grant.url(), headers, body, key.tenant())
-                        .with(new HttpOptions(Optional.empty(), List.of(), grant.tls(), false));
+        String body = form.entrySet().stream()
+                .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
+                .collect(Collectors.joining("&"));
+        HttpCall call = new HttpCall("POST", grant.url(), headers, body, key.tenant())
+                .with(new HttpOptions(Optional.empty(), List.of(), grant.tls(), false));
         return exchanges
                 .send(call, timeoutMillis, response -> ResponseBody.read(response, BYTES_MAX))
                 .compose(AccessTokens::token);
@@ -82,12 +79,11 @@ final class AccessTokens {
 
     private static Future<Token> token(Buffer answer) {
         JsonMembers members = Results.members(answer);
-        long seconds =
-                members.text("expires_in")
-                        .filter(text -> text.matches("\\d{1,9}"))
-                        .map(Long::valueOf)
-                        .or(() -> members.number("expires_in"))
-                        .orElse(KEPT_SECONDS_MAX);
+        long seconds = members.text("expires_in")
+                .filter(text -> text.matches("\\d{1,9}"))
+                .map(Long::valueOf)
+                .or(() -> members.number("expires_in"))
+                .orElse(KEPT_SECONDS_MAX);
         long kept = Math.min(seconds, KEPT_SECONDS_MAX) - EARLY_SECONDS;
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(kept);
         return members.text("access_token")

@@ -15,10 +15,9 @@ import java.util.stream.Stream;
  */
 public record AddressPolicy(List<Network> listed, boolean isLocal) {
     /** The metadata services of AWS and Alibaba Cloud that are outside the link-local ranges. */
-    private static final List<Network> METADATA =
-            Stream.of("fd00:ec2::254", "100.100.100.200")
-                    .map(text -> Network.read(text).orElseThrow())
-                    .toList();
+    private static final List<Network> METADATA = Stream.of("fd00:ec2::254", "100.100.100.200")
+            .map(text -> Network.read(text).orElseThrow())
+            .toList();
 
     /** The reason why {@code tenant} may not reach {@code address}. */
     public Optional<String> refusal(int tenant, InetAddress address) {

@@ -26,23 +26,21 @@ final class ClientTls {
 
     /** {@code usual} are the authorities of the node. */
     static ClientSSLOptions of(Tls tls, Optional<TrustOptions> usual) {
-        ClientSSLOptions options =
-                new ClientSSLOptions()
-                        .setEnabledSecureTransportProtocols(new LinkedHashSet<>(tls.protocols()))
-                        .setHostnameVerificationAlgorithm(tls.isUnverified() ? "" : "HTTPS");
+        ClientSSLOptions options = new ClientSSLOptions()
+                .setEnabledSecureTransportProtocols(new LinkedHashSet<>(tls.protocols()))
+                .setHostnameVerificationAlgorithm(tls.isUnverified() ? "" : "HTTPS");
         if (tls.isUnverified()) {
             options.setTrustOptions(new Uncopied(ANY));
         } else if (tls.authority().isEmpty()) {
             usual.map(Uncopied::new).ifPresent(options::setTrustOptions);
         } else {
-            options.setTrustOptions(
-                    new PemTrustOptions().addCertValue(Buffer.buffer(tls.authority().text())));
+            options.setTrustOptions(new PemTrustOptions()
+                    .addCertValue(Buffer.buffer(tls.authority().text())));
         }
         if (!tls.key().isEmpty()) {
-            options.setKeyCertOptions(
-                    new PemKeyCertOptions()
-                            .setCertValue(Buffer.buffer(tls.certificate().text()))
-                            .setKeyValue(Buffer.buffer(tls.key().text())));
+            options.setKeyCertOptions(new PemKeyCertOptions()
+                    .setCertValue(Buffer.buffer(tls.certificate().text()))
+                    .setKeyValue(Buffer.buffer(tls.key().text())));
         }
         return options;
     }

@@ -65,9 +65,7 @@ final class EffectRun<S> {
     private void sendAll(List<Effect<S>> due) {
         isPollQueued.set(false);
         for (Effect<S> effect : due) {
-            if (inFlight.size() < IN_FLIGHT_MAX
-                    && !ended.contains(effect.id())
-                    && inFlight.add(effect.id())) {
+            if (inFlight.size() < IN_FLIGHT_MAX && !ended.contains(effect.id()) && inFlight.add(effect.id())) {
                 send(effect);
             }
         }
@@ -97,11 +95,10 @@ final class EffectRun<S> {
             InternalErrors.EFFECT.add(bug);
             return;
         }
-        Runnable onAnswer =
-                () -> {
-                    end(effect);
-                    poll();
-                };
+        Runnable onAnswer = () -> {
+            end(effect);
+            poll();
+        };
         if (!sender.submit(command, onAnswer)) {
             end(effect);
         }

@@ -32,11 +32,7 @@ public final class EffectRuns {
      *
      * @param partitions this node's partitions; the list grows as groups are created
      */
-    public static void begin(
-            Vertx vertx,
-            Supplier<List<PartitionVerticle>> partitions,
-            Outside outside,
-            Clock clock) {
+    public static void begin(Vertx vertx, Supplier<List<PartitionVerticle>> partitions, Outside outside, Clock clock) {
         EffectRuns runs = new EffectRuns(outside, clock);
         vertx.setPeriodic(PERIOD_MILLIS, timer -> partitions.get().forEach(runs::tick));
     }
@@ -49,13 +45,9 @@ public final class EffectRuns {
 
     private List<EffectRun<?>> runsOf(PartitionVerticle partition) {
         Context context = Vertx.currentContext();
-        Outside onThisLoop =
-                (call, onResult) -> context.runOnContext(nothing -> send(call, onResult));
+        Outside onThisLoop = (call, onResult) -> context.runOnContext(nothing -> send(call, onResult));
         return partition.settings().features().stream()
-                .<EffectRun<?>>map(
-                        feature ->
-                                new EffectRun<>(
-                                        new LedFeature<>(partition, feature, clock), onThisLoop))
+                .<EffectRun<?>>map(feature -> new EffectRun<>(new LedFeature<>(partition, feature, clock), onThisLoop))
                 .toList();
     }
 

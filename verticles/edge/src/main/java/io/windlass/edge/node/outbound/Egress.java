@@ -35,8 +35,7 @@ public final class Egress {
     private final WorkerExecutor resolvers;
 
     /** Creates a client with a connection pool of its own. */
-    public Egress(
-            Vertx vertx, EgressSettings settings, HttpClientOptions options, PoolOptions pool) {
+    public Egress(Vertx vertx, EgressSettings settings, HttpClientOptions options, PoolOptions pool) {
         this.settings = settings;
         settings.trust().ifPresent(options::setTrustOptions);
         this.client = vertx.createHttpClient(options, pool);
@@ -49,38 +48,34 @@ public final class Egress {
      *
      * @param timeoutMillis for a connection, and for silence on it
      */
-    public Future<HttpClientRequest> request(
-            int tenant, HttpMethod method, String text, long timeoutMillis) {
+    public Future<HttpClientRequest> request(int tenant, HttpMethod method, String text, long timeoutMillis) {
         return request(tenant, method, text, timeoutMillis, Tls.USUAL);
     }
 
     /** The same with other TLS options, whose files have been read. */
-    Future<HttpClientRequest> request(
-            int tenant, HttpMethod method, String text, long timeoutMillis, Tls tls) {
+    Future<HttpClientRequest> request(int tenant, HttpMethod method, String text, long timeoutMillis, Tls tls) {
         Optional<HttpUrl> read = HttpUrl.read(text);
         if (read.isEmpty()) {
             return Future.failedFuture("the URL is not valid");
         }
         HttpUrl url = read.get();
-        RequestOptions options =
-                new RequestOptions()
-                        .setMethod(method)
-                        .setSsl(url.isSecure())
-                        .setHost(url.host())
-                        .setPort(url.port())
-                        .setURI(url.target())
-                        .setFollowRedirects(false)
-                        .setConnectTimeout(timeoutMillis)
-                        .setIdleTimeout(timeoutMillis)
-                        .putHeader(HttpHeaders.USER_AGENT, settings.agent())
-                        .putHeader(HttpHeaders.HOST, url.authority());
+        RequestOptions options = new RequestOptions()
+                .setMethod(method)
+                .setSsl(url.isSecure())
+                .setHost(url.host())
+                .setPort(url.port())
+                .setURI(url.target())
+                .setFollowRedirects(false)
+                .setConnectTimeout(timeoutMillis)
+                .setIdleTimeout(timeoutMillis)
+                .putHeader(HttpHeaders.USER_AGENT, settings.agent())
+                .putHeader(HttpHeaders.HOST, url.authority());
         url.login().ifPresent(login -> options.putHeader(HttpHeaders.AUTHORIZATION, basic(login)));
         if (url.isSecure() && !tls.equals(Tls.USUAL)) {
             options.setSslOptions(tls(tls));
         }
         if (url.isSecure() && !tls.serverName().isEmpty()) {
-            options.setHost(tls.serverName())
-                    .setServer(SocketAddress.inetSocketAddress(url.port(), url.host()));
+            options.setHost(tls.serverName()).setServer(SocketAddress.inetSocketAddress(url.port(), url.host()));
         }
         Optional<ProxyOptions> proxy = settings.proxyFor(url.host());
         proxy.ifPresent(options::setProxyOptions);
@@ -88,11 +83,7 @@ public final class Egress {
             // The proxy may be the only host that can resolve the name.
             return addresses(url.host())
                     .otherwise(List.of())
-                    .compose(
-                            all ->
-                                    all.isEmpty()
-                                            ? Future.succeededFuture(all)
-                                            : allowed(tenant, url.host(), all))
+                    .compose(all -> all.isEmpty() ? Future.succeededFuture(all) : allowed(tenant, url.host(), all))
                     .compose(any -> client.request(options));
         }
         return reachable(tenant, url.host()).compose(all -> connect(options, all));
@@ -109,8 +100,7 @@ public final class Egress {
 
     /** The header {@code Authorization} for {@code user:password}. */
     static String basic(String login) {
-        return "Basic "
-                + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
     }
 
     private Future<List<InetAddress>> addresses(String host) {
@@ -124,10 +114,12 @@ public final class Egress {
 
     private Future<List<InetAddress>> allowed(int tenant, String host, List<InetAddress> all) {
         AddressPolicy policy = settings.policy();
-        List<InetAddress> allowed =
-                all.stream().filter(one -> policy.refusal(tenant, one).isEmpty()).toList();
+        List<InetAddress> allowed = all.stream()
+                .filter(one -> policy.refusal(tenant, one).isEmpty())
+                .toList();
         return allowed.isEmpty()
-                ? Future.failedFuture(host + " " + policy.refusal(tenant, all.get(0)).orElseThrow())
+                ? Future.failedFuture(
+                        host + " " + policy.refusal(tenant, all.get(0)).orElseThrow())
                 : Future.succeededFuture(allowed);
     }
 
@@ -135,8 +127,7 @@ public final class Egress {
     Future<HttpClientRequest> connect(RequestOptions options, List<InetAddress> addresses) {
         String address = addresses.get(0).getHostAddress();
         RequestOptions pinned =
-                new RequestOptions(options)
-                        .setServer(SocketAddress.inetSocketAddress(options.getPort(), address));
+                new RequestOptions(options).setServer(SocketAddress.inetSocketAddress(options.getPort(), address));
         if (options.getProxyOptions() != null && !options.isSsl()) {
             // Without a tunnel the proxy connects to the host of the request line.
             pinned.setHost(address.contains(":") ? "[" + address + "]" : address);
@@ -144,8 +135,7 @@ public final class Egress {
         Future<HttpClientRequest> request = client.request(pinned);
         return addresses.size() == 1
                 ? request
-                : request.recover(
-                        trouble -> connect(options, addresses.subList(1, addresses.size())));
+                : request.recover(trouble -> connect(options, addresses.subList(1, addresses.size())));
     }
 
     /** Closes the connections. */

@@ -23,29 +23,19 @@ public record EgressSettings(
         String agent) {
     /** Settings without a proxy or an authority. */
     public static EgressSettings of(AddressPolicy policy) {
-        return new EgressSettings(
-                policy, Optional.empty(), List.of(), Optional.empty(), "Windlass");
+        return new EgressSettings(policy, Optional.empty(), List.of(), Optional.empty(), "Windlass");
     }
 
     /** The proxy for {@code host}, if it has one. */
     public Optional<ProxyOptions> proxyFor(String host) {
         String name = host.toLowerCase(Locale.ROOT);
-        boolean isDirect =
-                direct.stream()
-                        .anyMatch(
-                                one -> one.startsWith(".") ? name.endsWith(one) : name.equals(one));
-        return proxy.filter(any -> !isDirect)
-                .map(
-                        url -> {
-                            ProxyOptions options =
-                                    new ProxyOptions().setHost(url.host()).setPort(url.port());
-                            url.login()
-                                    .map(login -> login.split(":", 2))
-                                    .ifPresent(
-                                            login ->
-                                                    options.setUsername(login[0])
-                                                            .setPassword(login[1]));
-                            return options;
-                        });
+        boolean isDirect = direct.stream().anyMatch(one -> one.startsWith(".") ? name.endsWith(one) : name.equals(one));
+        return proxy.filter(any -> !isDirect).map(url -> {
+            ProxyOptions options = new ProxyOptions().setHost(url.host()).setPort(url.port());
+            url.login()
+                    .map(login -> login.split(":", 2))
+                    .ifPresent(login -> options.setUsername(login[0]).setPassword(login[1]));
+            return options;
+        });
     }
 }

@@ -46,41 +46,27 @@ public final class HttpCalls {
     private synchronized CompletableFuture<Client> client() {
         if (client.isEmpty()) {
             // Vert.x warns of an instance that is made on the thread of another.
-            client =
-                    Optional.of(
-                            CompletableFuture.supplyAsync(
-                                    this::open, task -> new Thread(task, "outbound").start()));
+            client = Optional.of(
+                    CompletableFuture.supplyAsync(this::open, task -> new Thread(task, "outbound").start()));
         }
         return client.get();
     }
 
     private Client open() {
-        VertxInternal own =
-                (VertxInternal)
-                        Vertx.vertx(
-                                new VertxOptions()
-                                        .setPreferNativeTransport(true)
-                                        .setEventLoopPoolSize(1));
+        VertxInternal own = (VertxInternal)
+                Vertx.vertx(new VertxOptions().setPreferNativeTransport(true).setEventLoopPoolSize(1));
         try {
             ((VertxInternal) node).addCloseHook(closed -> own.close().onComplete(closed));
         } catch (IllegalStateException nodeHasStopped) {
             own.close();
             throw nodeHasStopped;
         }
-        Egress egress =
-                new Egress(
-                        own,
-                        settings,
-                        new HttpClientOptions()
-                                .setConnectTimeout(CONNECT_MILLIS)
-                                .setDecompressionSupported(false),
-                        new PoolOptions()
-                                .setHttp1MaxSize(CONNECTIONS_MAX)
-                                .setMaxWaitQueueSize(WAITING_MAX));
-        return new Client(
-                own.createEventLoopContext(),
-                new HttpExchanges(own, egress),
-                new SmtpExchanges(own, egress));
+        Egress egress = new Egress(
+                own,
+                settings,
+                new HttpClientOptions().setConnectTimeout(CONNECT_MILLIS).setDecompressionSupported(false),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS_MAX).setMaxWaitQueueSize(WAITING_MAX));
+        return new Client(own.createEventLoopContext(), new HttpExchanges(own, egress), new SmtpExchanges(own, egress));
     }
 
     /** Passes the result to {@code onResult} on the caller's context. */
@@ -96,9 +82,7 @@ public final class HttpCalls {
     private void run(Function<Client, Future<CallResult>> work, Consumer<CallResult> onResult) {
         Promise<CallResult> result = ((VertxInternal) node).promise();
         Future.fromCompletionStage(client())
-                .compose(
-                        outbound ->
-                                outbound.loop.succeededFuture().compose(on -> work.apply(outbound)))
+                .compose(outbound -> outbound.loop.succeededFuture().compose(on -> work.apply(outbound)))
                 .onComplete(result);
         result.future()
                 .otherwise(failure -> CallResult.failed(describe(failure)))
@@ -118,21 +102,19 @@ public final class HttpCalls {
     private static Future<CallResult> read(HttpClientResponse response) {
         Promise<CallResult> result = Promise.promise();
         Buffer body = Buffer.buffer();
-        response.handler(
-                chunk -> {
-                    if (body.length() + chunk.length() <= BODY_BYTES_MAX) {
-                        body.appendBuffer(chunk);
-                    } else if (result.tryComplete(result(response, Buffer.buffer()))) {
-                        response.request().reset();
-                    }
-                });
+        response.handler(chunk -> {
+            if (body.length() + chunk.length() <= BODY_BYTES_MAX) {
+                body.appendBuffer(chunk);
+            } else if (result.tryComplete(result(response, Buffer.buffer()))) {
+                response.request().reset();
+            }
+        });
         response.exceptionHandler(result::tryFail);
         response.endHandler(end -> result.tryComplete(result(response, body)));
         return result.future();
     }
 
     private static CallResult result(HttpClientResponse response, Buffer body) {
-        return new CallResult(
-                response.statusCode(), Results.members(body), "", RetryAfter.seconds(response));
+        return new CallResult(response.statusCode(), Results.members(body), "", RetryAfter.seconds(response));
     }
 }

@@ -40,13 +40,11 @@ public final class HttpExchanges {
      *
      * @param timeoutMillis for all of it, after which the connection is closed
      */
-    public <T> Future<T> send(
-            HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
+    public <T> Future<T> send(HttpCall call, long timeoutMillis, Function<HttpClientResponse, Future<T>> reader) {
         Promise<T> result = Promise.promise();
         Function<Prepared, Future<T>> send =
-                prepared ->
-                        new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
-                                .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
+                prepared -> new Exchange<>(call, prepared, timeoutMillis, reader, result.future())
+                        .hop(call.url(), HttpMethod.valueOf(call.method()), 0);
         SecretFiles.read(vertx, call.tenant(), call.options())
                 .compose(files -> prepare(call, files, timeoutMillis))
                 .compose(send)
@@ -70,17 +68,14 @@ public final class HttpExchanges {
                 .orElseGet(() -> Future.succeededFuture(prepared));
     }
 
-    private Future<String> authorization(
-            int tenant, HttpOptions.Login login, SecretFiles files, long timeoutMillis) {
+    private Future<String> authorization(int tenant, HttpOptions.Login login, SecretFiles files, long timeoutMillis) {
         if (login instanceof HttpOptions.Basic basic) {
-            return Future.succeededFuture(
-                    Egress.basic(files.text(basic.user()) + ":" + files.text(basic.password())));
+            return Future.succeededFuture(Egress.basic(files.text(basic.user()) + ":" + files.text(basic.password())));
         }
         if (login instanceof HttpOptions.Credentials given) {
             return Future.succeededFuture(given.type() + " " + files.text(given.credentials()));
         }
-        return tokens.authorization(
-                tenant, files.inlined((HttpOptions.ClientGrant) login), timeoutMillis);
+        return tokens.authorization(tenant, files.inlined((HttpOptions.ClientGrant) login), timeoutMillis);
     }
 
     /** One call on its way through redirects. */
@@ -106,10 +101,7 @@ public final class HttpExchanges {
 
         Future<T> hop(String url, HttpMethod method, int redirects) {
             return egress.request(call.tenant(), method, url, timeoutMillis, prepared.tls())
-                    .compose(
-                            request ->
-                                    send(request, url)
-                                            .compose(answer -> read(answer, url, redirects)));
+                    .compose(request -> send(request, url).compose(answer -> read(answer, url, redirects)));
         }
 
         private Future<HttpClientResponse> send(HttpClientRequest request, String url) {
@@ -131,8 +123,7 @@ public final class HttpExchanges {
         private boolean isFirstHost(String url) {
             HttpUrl first = HttpUrl.read(call.url()).orElseThrow();
             HttpUrl next = HttpUrl.read(url).orElseThrow();
-            return first.host().equalsIgnoreCase(next.host())
-                    && (next.isSecure() || !first.isSecure());
+            return first.host().equalsIgnoreCase(next.host()) && (next.isSecure() || !first.isSecure());
         }
 
         private Future<T> read(HttpClientResponse response, String url, int redirects) {

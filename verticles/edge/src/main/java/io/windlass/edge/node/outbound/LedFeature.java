@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A feature in a partition. It has no due effects once another node leads. */
-record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock clock)
-        implements EffectRun.Sender<S> {
+record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock clock) implements EffectRun.Sender<S> {
     private static final Answer NOTHING = Answer.done(out -> {});
 
     /** Takes no room in the mailbox from clients; each feature has at most one poll there. */

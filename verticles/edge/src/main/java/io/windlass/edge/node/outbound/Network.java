@@ -12,8 +12,7 @@ public record Network(InetAddress start, int bits) {
     private static final String OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
 
     /** An IP address, which needs no look-up. */
-    static final Pattern NUMERIC =
-            Pattern.compile("(?:" + OCTET + "[.]){3}" + OCTET + "|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+");
+    static final Pattern NUMERIC = Pattern.compile("(?:" + OCTET + "[.]){3}" + OCTET + "|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+");
 
     private static final Pattern FORM = Pattern.compile("(" + NUMERIC + ")(?:/([0-9]{1,3}))?");
 
@@ -37,7 +36,6 @@ public record Network(InetAddress start, int bits) {
         byte[] own = start.getAddress();
         byte[] other = address.getAddress();
         return own.length == other.length
-                && new BigInteger(1, own).xor(new BigInteger(1, other)).bitLength()
-                        <= own.length * Byte.SIZE - bits;
+                && new BigInteger(1, own).xor(new BigInteger(1, other)).bitLength() <= own.length * Byte.SIZE - bits;
     }
 }

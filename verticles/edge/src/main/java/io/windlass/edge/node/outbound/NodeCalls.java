@@ -27,10 +27,7 @@ public final class NodeCalls {
     private <S> void add(Feature<S> feature, Service service) {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             if (endpoint.verb() instanceof Verb.Single<S>) {
-                calls.add(
-                        endpoint.method().name(),
-                        endpoint.path(),
-                        EndpointCall.of(feature, endpoint, service));
+                calls.add(endpoint.method().name(), endpoint.path(), EndpointCall.of(feature, endpoint, service));
             }
         }
     }
@@ -41,19 +38,12 @@ public final class NodeCalls {
         if (calls.find(words[0], words[1]) instanceof PathTrie.Match.Found<EndpointCall<?>> found) {
             Caller caller = Caller.node(call.tenant());
             EndpointCall<?> target = found.target();
-            byte[] body =
-                    target.endpoint().method().hasBody()
-                            ? JsonWriter.write(call.body()).getBytes()
-                            : new byte[0];
+            byte[] body = target.endpoint().method().hasBody()
+                    ? JsonWriter.write(call.body()).getBytes()
+                    : new byte[0];
             target.serve(
                             caller,
-                            target.reader()
-                                    .read(
-                                            caller.principal(),
-                                            found.values(),
-                                            query,
-                                            body,
-                                            Optional.empty()),
+                            target.reader().read(caller.principal(), found.values(), query, body, Optional.empty()),
                             reply -> onResult.accept(Results.of(reply)))
                     .ifPresent(problem -> onResult.accept(Results.of(problem)));
         } else {

@@ -17,8 +17,7 @@ import java.util.function.Function;
  * @param node sends calls to this node's own endpoints
  * @param announcements makes the call that delivers an announcement
  */
-public record OutsideCalls(
-        HttpCalls http, NodeCalls node, Function<Announcement, NodeCall> announcements)
+public record OutsideCalls(HttpCalls http, NodeCalls node, Function<Announcement, NodeCall> announcements)
         implements Outside {
     @Override
     public void send(OutboundCall call, Consumer<CallResult> onResult) {

@@ -16,30 +16,28 @@ public final class ResponseBody {
     }
 
     /** The same; {@code memory} counts the length of each piece, and throws to refuse it. */
-    public static Future<Buffer> read(
-            HttpClientResponse response, int bytesMax, IntConsumer memory) {
+    public static Future<Buffer> read(HttpClientResponse response, int bytesMax, IntConsumer memory) {
         if (response.statusCode() != 200) {
             return Future.failedFuture("server returned HTTP status " + response.statusCode());
         }
         Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
         response.exceptionHandler(whole::tryFail);
-        response.handler(
-                piece -> {
-                    try {
-                        if (body.length() + piece.length() > bytesMax) {
-                            whole.tryFail("the page has more than " + bytesMax + " bytes");
-                        } else if (!whole.future().isComplete()) {
-                            memory.accept(piece.length());
-                            body.appendBuffer(piece);
-                        }
-                    } catch (RuntimeException refused) {
-                        whole.tryFail(refused);
-                    }
-                    if (whole.future().failed()) {
-                        response.request().connection().close();
-                    }
-                });
+        response.handler(piece -> {
+            try {
+                if (body.length() + piece.length() > bytesMax) {
+                    whole.tryFail("the page has more than " + bytesMax + " bytes");
+                } else if (!whole.future().isComplete()) {
+                    memory.accept(piece.length());
+                    body.appendBuffer(piece);
+                }
+            } catch (RuntimeException refused) {
+                whole.tryFail(refused);
+            }
+            if (whole.future().failed()) {
+                response.request().connection().close();
+            }
+        });
         response.endHandler(end -> whole.tryComplete(body));
         return whole.future();
     }

@@ -30,10 +30,6 @@ public final class RetryAfter {
         Date date = DateFormatter.parseHttpDate(header);
         return date == null
                 ? 0
-                : Math.max(
-                        0,
-                        Math.min(
-                                date.toInstant().getEpochSecond() - now.getEpochSecond(),
-                                SECONDS_MAX));
+                : Math.max(0, Math.min(date.toInstant().getEpochSecond() - now.getEpochSecond(), SECONDS_MAX));
     }
 }

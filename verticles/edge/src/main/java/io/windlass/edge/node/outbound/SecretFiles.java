@@ -51,9 +51,7 @@ public final class SecretFiles {
     private SecretFiles with(List<String> names) throws IOException {
         for (String name : names) {
             Path file = Path.of(name);
-            if (!Files.isRegularFile(file)
-                    || !Files.isReadable(file)
-                    || Files.size(file) > BYTES_MAX) {
+            if (!Files.isRegularFile(file) || !Files.isReadable(file) || Files.size(file) > BYTES_MAX) {
                 throw new IOException(name + " is not a readable file of at most 1 MiB");
             }
             texts.put(name, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
@@ -82,10 +80,6 @@ public final class SecretFiles {
 
     ClientGrant inlined(ClientGrant grant) {
         return new ClientGrant(
-                grant.url(),
-                inlined(grant.id()),
-                inlined(grant.secret()),
-                grant.parameters(),
-                inlined(grant.tls()));
+                grant.url(), inlined(grant.id()), inlined(grant.secret()), grant.parameters(), inlined(grant.tls()));
     }
 }

@@ -49,11 +49,10 @@ final class SmtpExchange {
                 new HttpOptions.Basic(relay.login().secret(), relay.login().password());
         HttpOptions named = new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), false);
         return turn.transform(end -> SecretFiles.read(vertx, call.tenant(), named))
-                .compose(
-                        read -> {
-                            files = read;
-                            return egress.reachable(call.tenant(), relay.host());
-                        })
+                .compose(read -> {
+                    files = read;
+                    return egress.reachable(call.tenant(), relay.host());
+                })
                 .compose(this::connect)
                 .compose(on -> greet(relay.security()))
                 .compose(this::logIn)
@@ -78,16 +77,14 @@ final class SmtpExchange {
             return Future.failedFuture("the time is over");
         }
         address = addresses.get(0);
-        Future<Void> connected =
-                client.connect(relay.port(), address.getHostAddress())
-                        .map(
-                                socket -> {
-                                    connection = new SmtpConnection(socket);
-                                    if (isOver) {
-                                        close();
-                                    }
-                                    return null;
-                                });
+        Future<Void> connected = client.connect(relay.port(), address.getHostAddress())
+                .map(socket -> {
+                    connection = new SmtpConnection(socket);
+                    if (isOver) {
+                        close();
+                    }
+                    return null;
+                });
         return addresses.size() == 1
                 ? connected
                 : connected.recover(trouble -> connect(addresses.subList(1, addresses.size())));
@@ -105,11 +102,8 @@ final class SmtpExchange {
     private Future<Reply> hello() {
         return connection
                 .ask("EHLO " + relay.hello())
-                .compose(
-                        reply ->
-                                reply.isPermanent()
-                                        ? connection.ask("HELO " + relay.hello())
-                                        : Future.succeededFuture(reply))
+                .compose(reply ->
+                        reply.isPermanent() ? connection.ask("HELO " + relay.hello()) : Future.succeededFuture(reply))
                 .compose(reply -> positive(reply, "the greeting"));
     }
 
@@ -121,12 +115,10 @@ final class SmtpExchange {
         if (security != Security.OPPORTUNISTIC || !isOffered) {
             return Future.succeededFuture(offer);
         }
-        return startTls()
-                .recover(
-                        trouble -> {
-                            connection.end("TLS has failed");
-                            return connect(List.of(address)).compose(on -> greet(Security.NONE));
-                        });
+        return startTls().recover(trouble -> {
+            connection.end("TLS has failed");
+            return connect(List.of(address)).compose(on -> greet(Security.NONE));
+        });
     }
 
     private Future<Reply> startTls() {
@@ -140,14 +132,7 @@ final class SmtpExchange {
     private Future<Void> secure() {
         Tls tls = files.inlined(relay.tls());
         if (relay.security() == Security.OPPORTUNISTIC && tls.authority().isEmpty()) {
-            tls =
-                    new Tls(
-                            tls.authority(),
-                            tls.certificate(),
-                            tls.key(),
-                            tls.serverName(),
-                            true,
-                            tls.protocols());
+            tls = new Tls(tls.authority(), tls.certificate(), tls.key(), tls.serverName(), true, tls.protocols());
         }
         String name = tls.serverName().isEmpty() ? relay.host() : tls.serverName();
         return connection
@@ -201,13 +186,9 @@ final class SmtpExchange {
         return connection
                 .ask("DATA")
                 .compose(reply -> isTaken(reply, "the mail"))
-                .compose(
-                        isReady ->
-                                isReady
-                                        ? connection
-                                                .ask(stuffed())
-                                                .compose(reply -> isTaken(reply, "the mail"))
-                                        : Future.succeededFuture(false))
+                .compose(isReady -> isReady
+                        ? connection.ask(stuffed()).compose(reply -> isTaken(reply, "the mail"))
+                        : Future.succeededFuture(false))
                 .compose(any -> outcome());
     }
 
@@ -216,24 +197,19 @@ final class SmtpExchange {
         StringBuilder text = new StringBuilder();
         call.content()
                 .lines()
-                .forEach(
-                        line ->
-                                text.append(line.startsWith(".") ? "." : "")
-                                        .append(line)
-                                        .append("\r\n"));
+                .forEach(line -> text.append(line.startsWith(".") ? "." : "")
+                        .append(line)
+                        .append("\r\n"));
         return text.append('.').toString();
     }
 
     private Future<CallResult> outcome() {
         int status = refused.isEmpty() ? DELIVERED : REFUSED;
-        return Future.succeededFuture(
-                new CallResult(status, JsonMembers.NONE, String.join("; ", refused), 0));
+        return Future.succeededFuture(new CallResult(status, JsonMembers.NONE, String.join("; ", refused), 0));
     }
 
     private static Future<Reply> positive(Reply reply, String what) {
-        return reply.isPositive()
-                ? Future.succeededFuture(reply)
-                : Future.failedFuture(refusal(reply, what));
+        return reply.isPositive() ? Future.succeededFuture(reply) : Future.failedFuture(refusal(reply, what));
     }
 
     private static String refusal(Reply reply, String what) {

@@ -29,21 +29,20 @@ final class SmtpExchanges {
     SmtpExchanges(Vertx vertx, Egress egress) {
         this.vertx = vertx;
         this.egress = egress;
-        this.client =
-                vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
+        this.client = vertx.createNetClient(new NetClientOptions().setConnectTimeout(CONNECT_MILLIS));
     }
 
     Future<CallResult> send(MailCall call) {
-        List<Object> relay = List.of(call.tenant(), call.relay().host(), call.relay().port());
+        List<Object> relay =
+                List.of(call.tenant(), call.relay().host(), call.relay().port());
         Deque<Future<CallResult>> mails = last.computeIfAbsent(relay, first -> new ArrayDeque<>());
         Future<?> turn = mails.size() < CONNECTIONS_MAX ? Future.succeededFuture() : mails.remove();
         Future<CallResult> result = new SmtpExchange(client, egress, call).run(vertx, turn);
         mails.add(result);
-        return result.andThen(
-                end -> {
-                    if (mails.remove(result) && mails.isEmpty()) {
-                        last.remove(relay, mails);
-                    }
-                });
+        return result.andThen(end -> {
+            if (mails.remove(result) && mails.isEmpty()) {
+                last.remove(relay, mails);
+            }
+        });
     }
 }

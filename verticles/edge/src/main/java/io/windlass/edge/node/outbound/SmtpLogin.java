@@ -41,11 +41,9 @@ record SmtpLogin(SmtpConnection connection, MailCall.Login login, SecretFiles fi
     }
 
     private Future<Reply> answer(Future<Reply> asked, Function<String, String> response) {
-        return asked.compose(
-                reply ->
-                        reply.code() == CHALLENGE
-                                ? connection.ask(encoded(response.apply(reply.lines().get(0))))
-                                : asked);
+        return asked.compose(reply -> reply.code() == CHALLENGE
+                ? connection.ask(encoded(response.apply(reply.lines().get(0))))
+                : asked);
     }
 
     private String digest(String challenge) {

@@ -47,9 +47,7 @@ final class AskRun<S> {
 
     /** Any thread. */
     void start(Freshness freshness) {
-        if (!partition.read(
-                freshness,
-                here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.behind())))) {
+        if (!partition.read(freshness, here -> here.ifPresentOrElse(this::run, () -> refuse(NodeReplies.behind())))) {
             refuse(NodeReplies.full());
         }
     }
@@ -124,9 +122,7 @@ final class AskRun<S> {
             }
             Finding.News news = awaited.news().or(partition.watches()::awaitDeparture);
             return new Finding.Awaited<>(
-                    wait.map(shared -> news.or(shared::await)).orElse(news),
-                    awaited.waitNanos(),
-                    awaited.otherwise());
+                    wait.map(shared -> news.or(shared::await)).orElse(news), awaited.waitNanos(), awaited.otherwise());
         }
     }
 }

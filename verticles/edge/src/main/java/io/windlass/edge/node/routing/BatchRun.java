@@ -28,8 +28,7 @@ import java.util.stream.IntStream;
  */
 record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwarding forwarding) {
     /** The items that have a plan, by index. Plans run only in a group of several partitions. */
-    static <S> SortedMap<Integer, Verb.Intent<S>> planned(
-            List<Read<Verb.Intent<S>>> intents, int partitions) {
+    static <S> SortedMap<Integer, Verb.Intent<S>> planned(List<Read<Verb.Intent<S>>> intents, int partitions) {
         SortedMap<Integer, Verb.Intent<S>> planned = new TreeMap<>();
         for (int i = 0; i < intents.size() && partitions > 1; i++) {
             if (intents.get(i) instanceof Read.Good<Verb.Intent<S>> good
@@ -52,59 +51,42 @@ record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwa
             return;
         }
         Map<Integer, Reply> refused = new HashMap<>();
-        Plan<S> plan =
-                feature.beforeBatch(
-                        planned,
-                        partitions.get(0).settings().number(),
-                        (answer, item) -> refused.put(item, Reply.of(answer)));
-        Consumer<List<Reply>> merge =
-                replies -> {
-                    Iterator<Reply> rest = replies.iterator();
-                    onReplies.accept(
-                            IntStream.range(0, intents.size())
-                                    .mapToObj(
-                                            i ->
-                                                    refused.containsKey(i)
-                                                            ? refused.get(i)
-                                                            : rest.next())
-                                    .toList());
-                };
-        Consumer<Reply> then =
-                reply -> {
-                    if (reply.isAccepted()) {
-                        submit(
-                                IntStream.range(0, intents.size())
-                                        .filter(i -> !refused.containsKey(i))
-                                        .mapToObj(intents::get)
-                                        .toList(),
-                                home,
-                                merge);
-                    } else {
-                        onReplies.accept(NodeReplies.repeated(intents.size(), reply));
-                    }
-                };
+        Plan<S> plan = feature.beforeBatch(
+                planned, partitions.get(0).settings().number(), (answer, item) -> refused.put(item, Reply.of(answer)));
+        Consumer<List<Reply>> merge = replies -> {
+            Iterator<Reply> rest = replies.iterator();
+            onReplies.accept(IntStream.range(0, intents.size())
+                    .mapToObj(i -> refused.containsKey(i) ? refused.get(i) : rest.next())
+                    .toList());
+        };
+        Consumer<Reply> then = reply -> {
+            if (reply.isAccepted()) {
+                submit(
+                        IntStream.range(0, intents.size())
+                                .filter(i -> !refused.containsKey(i))
+                                .mapToObj(intents::get)
+                                .toList(),
+                        home,
+                        merge);
+            } else {
+                onReplies.accept(NodeReplies.repeated(intents.size(), reply));
+            }
+        };
         home.put(() -> submissions.run(feature, plan, then));
     }
 
     /** Submits the commands; {@code onReplies} is called on the caller's loop. */
-    private void submit(
-            List<Read<Verb.Intent<S>>> intents,
-            Mailbox<Runnable> home,
-            Consumer<List<Reply>> onReplies) {
-        SplitByPartition<Verb.Intent<S>> shares =
-                new SplitByPartition<>(partitions.size(), intents.size());
+    private void submit(List<Read<Verb.Intent<S>>> intents, Mailbox<Runnable> home, Consumer<List<Reply>> onReplies) {
+        SplitByPartition<Verb.Intent<S>> shares = new SplitByPartition<>(partitions.size(), intents.size());
         int first = partitions.get(0).settings().number();
-        intents.forEach(
-                read -> shares.add(read.then(one -> Read.good(one.in(partitions.size(), first)))));
+        intents.forEach(read -> shares.add(read.then(one -> Read.good(one.in(partitions.size(), first)))));
         shares.send(home, share -> send(share, home), onReplies);
     }
 
     private void send(SplitByPartition.Share<Verb.Intent<S>> share, Mailbox<Runnable> home) {
         List<Command<S>> list = new ArrayList<>(share.items().size());
         for (Verb.Intent<S> intent : share.items()) {
-            Invariant.hold(
-                    intent.route().target() == Route.Target.IDS,
-                    "a command of a batch goes where its ids live");
+            Invariant.hold(intent.route().target() == Route.Target.IDS, "a command of a batch goes where its ids live");
             list.add(intent.command());
         }
         ListedCommands<S> commands = new ListedCommands<>(feature, forwarding.codecs(), list);

@@ -24,19 +24,14 @@ record CallRun<S>(
         Request request,
         Consumer<Reply> onReply) {
     void start() {
-        attempt(
-                reply -> {
-                    if (SharedTable.STALE.equals(reply.answer())) {
-                        ReplyWay<Reply> way = callers().home(onReply);
-                        way.attempt(
-                                () ->
-                                        service.align(
-                                                feature,
-                                                callers().home(areAlike -> attempt(way), false)));
-                    } else {
-                        onReply.accept(reply);
-                    }
-                });
+        attempt(reply -> {
+            if (SharedTable.STALE.equals(reply.answer())) {
+                ReplyWay<Reply> way = callers().home(onReply);
+                way.attempt(() -> service.align(feature, callers().home(areAlike -> attempt(way), false)));
+            } else {
+                onReply.accept(reply);
+            }
+        });
     }
 
     private ReplyMailboxes callers() {
@@ -45,16 +40,13 @@ record CallRun<S>(
 
     private void attempt(Consumer<Reply> then) {
         ReplyWay<Reply> end = callers().home(then);
-        ReplyWay<Reply> way =
-                callers()
-                        .home(
-                                reply -> {
-                                    if (NodeReplies.ELSEWHERE.equals(reply.answer())) {
-                                        end.attempt(() -> relay(reply, end));
-                                    } else {
-                                        end.accept(reply);
-                                    }
-                                });
+        ReplyWay<Reply> way = callers().home(reply -> {
+            if (NodeReplies.ELSEWHERE.equals(reply.answer())) {
+                end.attempt(() -> relay(reply, end));
+            } else {
+                end.accept(reply);
+            }
+        });
         way.attempt(() -> serve(way));
     }
 
@@ -87,16 +79,12 @@ record CallRun<S>(
             then.accept(Reply.of(elsewhere.answer()));
             return;
         }
-        PartitionVerticle partition =
-                submissions
-                        .groups()
-                        .numbered(elsewhere.positions().get(0).partition())
-                        .orElseThrow();
-        var task =
-                new RelayTasks.Call<>(
-                        feature,
-                        origin.get(),
-                        verb instanceof Verb.Ask<S> || verb instanceof Verb.Watch<S>);
+        PartitionVerticle partition = submissions
+                .groups()
+                .numbered(elsewhere.positions().get(0).partition())
+                .orElseThrow();
+        var task = new RelayTasks.Call<>(
+                feature, origin.get(), verb instanceof Verb.Ask<S> || verb instanceof Verb.Watch<S>);
         submissions
                 .questions()
                 .relay()

@@ -176,16 +176,15 @@ final class CommandDelivery {
     }
 
     private void leaderFound() {
-        comeHome(
-                () -> {
-                    if (isPaused) {
-                        resume(attempt);
-                    } else if (isAsking && !leader.equals(leadership.leader())) {
-                        leaveCall();
-                    } else if (isAsking) {
-                        awaitLeader();
-                    }
-                });
+        comeHome(() -> {
+            if (isPaused) {
+                resume(attempt);
+            } else if (isAsking && !leader.equals(leadership.leader())) {
+                leaveCall();
+            } else if (isAsking) {
+                awaitLeader();
+            }
+        });
     }
 
     /**
@@ -209,9 +208,7 @@ final class CommandDelivery {
         leadership.forget(onLeader);
         if (answer.isEmpty()) {
             commands.answer(
-                    new Unavailable(
-                            Reason.OUTCOME_UNKNOWN,
-                            "the outcome is not known yet: retry with the same id"));
+                    new Unavailable(Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id"));
         } else if (answer.get().length == 0 && peers.lacks(commands.format())) {
             commands.answer(FormatFeature.TOO_NEW);
         } else if (answer.get().length == 0) {
@@ -227,16 +224,13 @@ final class CommandDelivery {
     /** Asks {@code node} for the leader, because the local replica's information is stale. */
     private void askForLeader(String node) {
         Sink question = new Sink(16);
-        new RequestHeader(RequestHeader.Form.LEADER, partition.settings().number(), "")
-                .write(question);
+        new RequestHeader(RequestHeader.Form.LEADER, partition.settings().number(), "").write(question);
         peers.call(node, List.of(question.toBytes()), name -> comeHome(() -> hinted(name)));
     }
 
     /** Ignores the name of an abandoned leader: its successor may not know yet that it leads. */
     private void hinted(Optional<byte[]> answer) {
-        hint =
-                answer.map(name -> new String(name, UTF_8))
-                        .filter(name -> !name.isEmpty() && !name.equals(abandoned));
+        hint = answer.map(name -> new String(name, UTF_8)).filter(name -> !name.isEmpty() && !name.equals(abandoned));
         ended();
     }
 
@@ -255,7 +249,8 @@ final class CommandDelivery {
             end();
             return;
         }
-        int[] open = IntStream.range(first, commands.count()).filter(this::isOpen).toArray();
+        int[] open =
+                IntStream.range(first, commands.count()).filter(this::isOpen).toArray();
         commands.keep(open);
         for (int i = 0; i < open.length && !isDoubtful; i++) {
             isDoubtful = commands.unavailable(i).equals(Optional.of(Reason.OUTCOME_UNKNOWN));
@@ -285,11 +280,8 @@ final class CommandDelivery {
         commands.answer(
                 isDoubtful
                         ? new Unavailable(
-                                Reason.OUTCOME_UNKNOWN,
-                                "the outcome is not known yet: retry with the same id")
-                        : new Unavailable(
-                                Reason.NO_LEADER,
-                                "no leader answered in time: send the same request again"));
+                                Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id")
+                        : new Unavailable(Reason.NO_LEADER, "no leader answered in time: send the same request again"));
         end();
     }
 }

@@ -45,8 +45,7 @@ public final class Desks implements DeskFinder {
         Runnable refusal = () -> onDesk.accept(Optional.empty());
         if (!service.isOpen()) {
             refusal.run();
-        } else if (!groups.isFounding(
-                feature, callers.home(), () -> find(feature, onDesk), refusal)) {
+        } else if (!groups.isFounding(feature, callers.home(), () -> find(feature, onDesk), refusal)) {
             onDesk.accept(routes.map(open -> open.desk(feature)));
         }
     }
@@ -56,22 +55,13 @@ public final class Desks implements DeskFinder {
         find(feature, found -> ask(found, verb, request, onReply));
     }
 
-    private static void ask(
-            Optional<OpenDesk> found,
-            Verb.AtDesk<?> verb,
-            Request request,
-            Consumer<Reply> onReply) {
+    private static void ask(Optional<OpenDesk> found, Verb.AtDesk<?> verb, Request request, Consumer<Reply> onReply) {
         if (found.isEmpty()) {
             onReply.accept(NodeReplies.starting());
             return;
         }
         OpenDesk desk = found.get();
-        verb.call()
-                .serve(
-                        desk.desk(),
-                        request,
-                        desk.nowNanos(),
-                        answer -> onReply.accept(Reply.of(answer)));
+        verb.call().serve(desk.desk(), request, desk.nowNanos(), answer -> onReply.accept(Reply.of(answer)));
         desk.wake();
     }
 }

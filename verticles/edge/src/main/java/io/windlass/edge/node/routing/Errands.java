@@ -64,12 +64,10 @@ final class Errands {
 
         private void look(PartitionVerticle partition) {
             Context home = Vertx.currentContext();
-            boolean isAsked =
-                    partition.send(
-                            here -> {
-                                List<Errand<S>> errands = feature.errands(here.committed(feature));
-                                home.runOnContext(nothing -> carry(errands));
-                            });
+            boolean isAsked = partition.send(here -> {
+                List<Errand<S>> errands = feature.errands(here.committed(feature));
+                home.runOnContext(nothing -> carry(errands));
+            });
             open += isAsked ? 1 : 0;
         }
 
@@ -79,10 +77,7 @@ final class Errands {
                 return;
             }
             List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
-            errands.forEach(
-                    errand ->
-                            intents.add(
-                                    Read.good(new Verb.Intent<>(errand.to(), errand.command()))));
+            errands.forEach(errand -> intents.add(Read.good(new Verb.Intent<>(errand.to(), errand.command()))));
             service.submitAll(feature, intents, replies -> carried(errands, replies));
         }
 

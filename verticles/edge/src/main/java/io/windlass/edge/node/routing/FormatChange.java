@@ -24,11 +24,7 @@ final class FormatChange {
      *
      * @param onDone receives whether all partitions now use at least {@code format}
      */
-    static void start(
-            int format,
-            List<PartitionVerticle> partitions,
-            Forwarding forwarding,
-            Consumer<Boolean> onDone) {
+    static void start(int format, List<PartitionVerticle> partitions, Forwarding forwarding, Consumer<Boolean> onDone) {
         RaiseFormat command = new RaiseFormat(format);
         FormatChange change = new FormatChange(partitions.size(), onDone);
         for (PartitionVerticle partition : partitions) {

@@ -28,10 +28,7 @@ import java.util.stream.IntStream;
  * @param partitions finds the replica of a partition
  */
 record ForwardDesk(
-        Forwarding forwarding,
-        HostedGroups groups,
-        IntFunction<Optional<PartitionVerticle>> partitions,
-        Relay relay)
+        Forwarding forwarding, HostedGroups groups, IntFunction<Optional<PartitionVerticle>> partitions, Relay relay)
         implements PeerCalls.Server {
     /** See {@link RequestHeader}. */
     private static final byte[] NOT_HERE = {};
@@ -46,16 +43,17 @@ record ForwardDesk(
         }
         Optional<PartitionVerticle> replica = partitions.apply(heading.partition());
         if (heading.form() == RequestHeader.Form.LEADER) {
-            Optional<String> leader = replica.flatMap(one -> one.leadership().leader().node());
+            Optional<String> leader =
+                    replica.flatMap(one -> one.leadership().leader().node());
             onAnswer.accept(leader.orElse("").getBytes(StandardCharsets.UTF_8));
             return;
         }
-        Optional<PartitionVerticle> partition = replica.filter(one -> one.leadership().isHere());
+        Optional<PartitionVerticle> partition =
+                replica.filter(one -> one.leadership().isHere());
         Optional<Feature<?>> feature = forwarding.codecs().feature(heading.feature());
-        boolean isTaken =
-                partition.filter(one -> groups.hosting(one).isThere()).isPresent()
-                        && feature.isPresent()
-                        && serve(heading, feature.get(), partition.get(), source, onAnswer);
+        boolean isTaken = partition.filter(one -> groups.hosting(one).isThere()).isPresent()
+                && feature.isPresent()
+                && serve(heading, feature.get(), partition.get(), source, onAnswer);
         if (!isTaken) {
             onAnswer.accept(NOT_HERE);
         }
@@ -75,31 +73,30 @@ record ForwardDesk(
         int tenant = source.u32();
         Packed.Caller caller = new Packed.Caller(tenant, source.u8() != 0);
         byte[] bytes = source.raw(source.remaining());
-        Optional<Packed<S>> packed =
-                feature.packed().stream()
-                        .filter(kind -> kind.number() == number)
-                        .findFirst()
-                        .flatMap(kind -> kind.opener().open(caller, bytes));
-        packed.ifPresent(
-                opened -> {
-                    int[] places = IntStream.range(0, opened.count()).toArray();
-                    List<PartitionVerticle> all = groups.of(feature);
-                    for (int place : places) {
-                        PackedCall.decides(opened, place, all);
-                    }
-                    OpenCommands open =
-                            new OpenPacked<>(feature, forwarding.codecs(), opened, places);
-                    new ReadBefore<>(feature, opened, all, forwarding, forwarding.callers().home())
-                            .start(() -> decide(partition, open, opened::results, onAnswer));
-                });
+        Optional<Packed<S>> packed = feature.packed().stream()
+                .filter(kind -> kind.number() == number)
+                .findFirst()
+                .flatMap(kind -> kind.opener().open(caller, bytes));
+        packed.ifPresent(opened -> {
+            int[] places = IntStream.range(0, opened.count()).toArray();
+            List<PartitionVerticle> all = groups.of(feature);
+            for (int place : places) {
+                PackedCall.decides(opened, place, all);
+            }
+            OpenCommands open = new OpenPacked<>(feature, forwarding.codecs(), opened, places);
+            new ReadBefore<>(
+                            feature,
+                            opened,
+                            all,
+                            forwarding,
+                            forwarding.callers().home())
+                    .start(() -> decide(partition, open, opened::results, onAnswer));
+        });
         return packed.isPresent();
     }
 
     private <S> boolean commands(
-            Feature<S> feature,
-            PartitionVerticle partition,
-            Source source,
-            Consumer<byte[]> onAnswer) {
+            Feature<S> feature, PartitionVerticle partition, Source source, Consumer<byte[]> onAnswer) {
         CommandCodec<S> codec = forwarding.codecs().commands(feature);
         List<Command<S>> commands = new ArrayList<>();
         while (source.remaining() > 0) {
@@ -115,10 +112,7 @@ record ForwardDesk(
     }
 
     private void decide(
-            PartitionVerticle partition,
-            OpenCommands commands,
-            Supplier<byte[]> answer,
-            Consumer<byte[]> onAnswer) {
+            PartitionVerticle partition, OpenCommands commands, Supplier<byte[]> answer, Consumer<byte[]> onAnswer) {
         int count = commands.count();
         Mailbox<Runnable> home = forwarding.callers().home();
         Admission shared = groups.hosting(partition).admission();
@@ -127,13 +121,10 @@ record ForwardDesk(
             onAnswer.accept(answer.get());
             return;
         }
-        Runnable done =
-                () ->
-                        home.put(
-                                () -> {
-                                    shared.leave(count);
-                                    onAnswer.accept(written(commands, answer));
-                                });
+        Runnable done = () -> home.put(() -> {
+            shared.leave(count);
+            onAnswer.accept(written(commands, answer));
+        });
         LocalTask.send(partition, commands, done);
     }
 

@@ -26,10 +26,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
     /** Creates the instance for a standalone node. */
     static Forwarding none(ReplyMailboxes callers) {
         return new Forwarding(
-                PeerCalls.NONE,
-                new Codecs(List.of(), List.of()),
-                callers,
-                new ClusterFormat(FormatFeature.NEWEST));
+                PeerCalls.NONE, new Codecs(List.of(), List.of()), callers, new ClusterFormat(FormatFeature.NEWEST));
     }
 
     /** Creates the instance for a cluster node. */
@@ -52,30 +49,22 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
             PartitionVerticle partition,
             List<Command<S>> commands,
             Consumer<List<Reply>> onReplies) {
-        send(
-                feature,
-                partition,
-                commands,
-                replies -> {
-                    int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
-                    if (allowed > Formats.FIRST) {
-                        send(
-                                FormatFeature.ONLY,
-                                partition,
-                                List.of(new RaiseFormat(allowed)),
-                                raised -> send(feature, partition, commands, onReplies));
-                    } else {
-                        onReplies.accept(replies);
-                    }
-                });
+        send(feature, partition, commands, replies -> {
+            int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
+            if (allowed > Formats.FIRST) {
+                send(
+                        FormatFeature.ONLY,
+                        partition,
+                        List.of(new RaiseFormat(allowed)),
+                        raised -> send(feature, partition, commands, onReplies));
+            } else {
+                onReplies.accept(replies);
+            }
+        });
     }
 
     /** Submits a single command. */
-    <S> void deliver(
-            Feature<S> feature,
-            PartitionVerticle partition,
-            Command<S> command,
-            Consumer<Reply> onReply) {
+    <S> void deliver(Feature<S> feature, PartitionVerticle partition, Command<S> command, Consumer<Reply> onReply) {
         deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
     }
 
@@ -93,8 +82,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
 
     private static boolean isDoubtful(Reply reply) {
         return reply.answer() instanceof Unavailable why
-                && (why.reason() == Unavailable.Reason.OUTCOME_UNKNOWN
-                        || why.reason() == Unavailable.Reason.FAILED);
+                && (why.reason() == Unavailable.Reason.OUTCOME_UNKNOWN || why.reason() == Unavailable.Reason.FAILED);
     }
 
     private <S> void send(

@@ -40,8 +40,7 @@ final class GatherRun<S> {
      * @param partitions the number of partitions
      * @param onReply returns the reply to the caller
      */
-    GatherRun(
-            int partitions, Verb.Gathering<S> gathering, Asker<S> asker, ReplyWay<Reply> onReply) {
+    GatherRun(int partitions, Verb.Gathering<S> gathering, Asker<S> asker, ReplyWay<Reply> onReply) {
         this.partitions = partitions;
         this.gathering = gathering;
         this.asker = asker;
@@ -62,38 +61,29 @@ final class GatherRun<S> {
     }
 
     private void askFrom(int first) {
-        OptionalInt next =
-                IntStream.range(first, partitions)
-                        .filter(index -> gathering.asks(index, partitions))
-                        .findFirst();
+        OptionalInt next = IntStream.range(first, partitions)
+                .filter(index -> gathering.asks(index, partitions))
+                .findFirst();
         if (next.isEmpty()) {
             endRound();
             return;
         }
         int index = next.getAsInt();
-        ask(
-                index,
-                gathering.question(index),
-                reply -> {
-                    if (reply.isAccepted()) {
-                        askFrom(index + 1);
-                    } else {
-                        onReply.accept(reply);
-                    }
-                });
+        ask(index, gathering.question(index), reply -> {
+            if (reply.isAccepted()) {
+                askFrom(index + 1);
+            } else {
+                onReply.accept(reply);
+            }
+        });
     }
 
     private void ask(int index, Question<S> question, Consumer<Reply> then) {
-        List<Position> seen =
-                replies.containsKey(index) ? replies.get(index).positions() : List.of();
-        asker.ask(
-                index,
-                question,
-                seen,
-                reply -> {
-                    replies.put(index, reply);
-                    onReply.attempt(() -> then.accept(reply));
-                });
+        List<Position> seen = replies.containsKey(index) ? replies.get(index).positions() : List.of();
+        asker.ask(index, question, seen, reply -> {
+            replies.put(index, reply);
+            onReply.attempt(() -> then.accept(reply));
+        });
     }
 
     private void joined() {
@@ -108,13 +98,12 @@ final class GatherRun<S> {
     private void endRound() {
         Optional<Answer> answer = gathering.answer();
         if (answer.isPresent()) {
-            onReply.accept(
-                    new Reply(
-                            answer.get(),
-                            replies.values().stream()
-                                    .flatMap(one -> one.positions().stream())
-                                    .toList(),
-                            false));
+            onReply.accept(new Reply(
+                    answer.get(),
+                    replies.values().stream()
+                            .flatMap(one -> one.positions().stream())
+                            .toList(),
+                    false));
         } else {
             start();
         }

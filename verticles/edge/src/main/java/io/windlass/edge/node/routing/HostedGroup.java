@@ -11,8 +11,7 @@ import java.util.List;
  * @param admission limits its commands in flight
  * @param batches the batches waiting for admission
  */
-record HostedGroup(
-        List<PartitionVerticle> partitions, Admission admission, WaitingBatches batches) {
+record HostedGroup(List<PartitionVerticle> partitions, Admission admission, WaitingBatches batches) {
     /** Represents a missing group; admits nothing. */
     static final HostedGroup NONE = of(List.of());
 

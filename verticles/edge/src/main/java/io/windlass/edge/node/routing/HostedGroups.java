@@ -52,7 +52,9 @@ final class HostedGroups {
 
     /** The partitions of all existing groups. */
     List<PartitionVerticle> all() {
-        return groups.values().stream().flatMap(group -> group.partitions().stream()).toList();
+        return groups.values().stream()
+                .flatMap(group -> group.partitions().stream())
+                .toList();
     }
 
     /** The partition with a number, if its group exists. */
@@ -101,8 +103,7 @@ final class HostedGroups {
      * once the group exists, or {@code refusal} after a timeout or if too many requests are
      * waiting.
      */
-    boolean isFounding(
-            Feature<?> feature, Mailbox<Runnable> home, Runnable again, Runnable refusal) {
+    boolean isFounding(Feature<?> feature, Mailbox<Runnable> home, Runnable again, Runnable refusal) {
         if (groups.containsKey(feature.group())) {
             return false;
         }

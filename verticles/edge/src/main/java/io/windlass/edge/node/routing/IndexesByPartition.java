@@ -24,8 +24,7 @@ final class IndexesByPartition {
         int count = counts[partition]++;
         if (count == indexes[partition].length) {
             used += count == 0 ? 1 : 0;
-            indexes[partition] =
-                    Arrays.copyOf(indexes[partition], Math.max(firstCapacity, 2 * count));
+            indexes[partition] = Arrays.copyOf(indexes[partition], Math.max(firstCapacity, 2 * count));
         }
         indexes[partition][count] = index;
     }
@@ -39,12 +38,11 @@ final class IndexesByPartition {
     void send(Mailbox<Runnable> home, Sender sender, Runnable onDone) {
         // The extra count prevents completion before all shares are sent.
         int[] open = {used + 1};
-        Runnable ended =
-                () -> {
-                    if (--open[0] == 0) {
-                        onDone.run();
-                    }
-                };
+        Runnable ended = () -> {
+            if (--open[0] == 0) {
+                onDone.run();
+            }
+        };
         for (int partition = 0; partition < counts.length; partition++) {
             if (counts[partition] > 0) {
                 sender.send(partition, Arrays.copyOf(indexes[partition], counts[partition]), ended);

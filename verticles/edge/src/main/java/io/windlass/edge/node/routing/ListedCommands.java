@@ -65,16 +65,13 @@ final class ListedCommands<S> implements OpenCommands {
     public void submit(Partition partition, Runnable onDone) {
         waiting = open.length;
         for (int index : open) {
-            partition.submit(
-                    feature,
-                    commands.get(index),
-                    reply -> {
-                        replies[index] = reply;
-                        waiting--;
-                        if (waiting == 0) {
-                            onDone.run();
-                        }
-                    });
+            partition.submit(feature, commands.get(index), reply -> {
+                replies[index] = reply;
+                waiting--;
+                if (waiting == 0) {
+                    onDone.run();
+                }
+            });
         }
     }
 
@@ -92,7 +89,10 @@ final class ListedCommands<S> implements OpenCommands {
     @Override
     public int format() {
         CommandCodec<S> codec = codecs.commands(feature);
-        return Arrays.stream(open).map(index -> codec.format(commands.get(index))).max().orElse(0);
+        return Arrays.stream(open)
+                .map(index -> codec.format(commands.get(index)))
+                .max()
+                .orElse(0);
     }
 
     @Override

@@ -31,13 +31,12 @@ final class LocalTask implements PartitionTask {
      */
     static void send(PartitionVerticle partition, OpenCommands commands, Runnable done) {
         LocalTask errand = new LocalTask(partition.leadership(), commands, done);
-        errand.attempt(
-                () -> {
-                    if (!partition.send(errand)) {
-                        FullCount.add();
-                        errand.end(NodeReplies.FULL);
-                    }
-                });
+        errand.attempt(() -> {
+            if (!partition.send(errand)) {
+                FullCount.add();
+                errand.end(NodeReplies.FULL);
+            }
+        });
     }
 
     @Override

@@ -25,11 +25,10 @@ import java.util.function.Supplier;
 record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implements Carrier {
     /** Starts delivering the outgoing channel messages of {@code partition}. */
     void serve(PartitionVerticle partition) {
-        List<Consumer<Partition>> couriers =
-                partition.settings().features().stream()
-                        .filter(ChannelFeature.class::isInstance)
-                        .map(feature -> courier((ChannelFeature<?>) feature))
-                        .toList();
+        List<Consumer<Partition>> couriers = partition.settings().features().stream()
+                .filter(ChannelFeature.class::isInstance)
+                .map(feature -> courier((ChannelFeature<?>) feature))
+                .toList();
         if (!couriers.isEmpty()) {
             partition.whenCommitted(here -> couriers.forEach(courier -> courier.accept(here)));
         }
@@ -48,14 +47,10 @@ record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implemen
 
     @Override
     public <S> void carry(
-            int partition,
-            Feature<S> feature,
-            List<Command<S>> messages,
-            Consumer<List<Reply>> onReplies) {
-        Optional<PartitionVerticle> target =
-                groups.all().stream()
-                        .filter(one -> one.settings().number() == partition)
-                        .findFirst();
+            int partition, Feature<S> feature, List<Command<S>> messages, Consumer<List<Reply>> onReplies) {
+        Optional<PartitionVerticle> target = groups.all().stream()
+                .filter(one -> one.settings().number() == partition)
+                .findFirst();
         if (target.isEmpty()) {
             onReplies.accept(List.of());
             return;

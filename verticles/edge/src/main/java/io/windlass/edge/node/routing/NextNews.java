@@ -42,42 +42,38 @@ record NextNews<S>(Feature<S> feature, Origin origin, RelaySessions.Turn turn)
             return;
         }
         Origin.Call call = ((Read.Good<Origin.Call>) origin.read(host.service())).value();
-        Verb.Watching<S> watching =
-                ((Read.Good<Verb.Watching<S>>)
-                                ((Verb.Watch<S>) call.verb()).reader().read(call.request()))
-                        .value();
+        Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>)
+                        ((Verb.Watch<S>) call.verb()).reader().read(call.request()))
+                .value();
         // The strong read keeps this replica from showing less than an earlier one has.
         host.questions()
                 .ask(
                         feature,
                         watching.first(),
                         Freshness.NEWEST,
-                        reply ->
-                                onResult.attempt(
-                                        () -> {
-                                            if (reply.isAccepted()) {
-                                                begin(host, watching.watcher(), onResult);
-                                            } else {
-                                                onResult.accept(
-                                                        reply.answer() instanceof Unavailable
-                                                                ? Optional.empty()
-                                                                : Optional.of(List.of()));
-                                            }
-                                        }));
+                        reply -> onResult.attempt(() -> {
+                            if (reply.isAccepted()) {
+                                begin(host, watching.watcher(), onResult);
+                            } else {
+                                onResult.accept(
+                                        reply.answer() instanceof Unavailable
+                                                ? Optional.empty()
+                                                : Optional.of(List.of()));
+                            }
+                        }));
     }
 
     private void begin(Host host, Watcher<S> watcher, ReplyWay<Optional<List<Document>>> onResult) {
         Mailbox<Runnable> home = host.questions().callers().home();
         Open open = new Open();
-        open.watch =
-                host.partition()
-                        .watches()
-                        .add(
-                                host.partition(),
-                                feature,
-                                watcher,
-                                news -> home.put(() -> open.tell(Optional.of(news))),
-                                () -> home.put(open::end));
+        open.watch = host.partition()
+                .watches()
+                .add(
+                        host.partition(),
+                        feature,
+                        watcher,
+                        news -> home.put(() -> open.tell(Optional.of(news))),
+                        () -> home.put(open::end));
         open.await(host, turn, onResult);
     }
 
@@ -87,22 +83,20 @@ record NextNews<S>(Feature<S> feature, Origin origin, RelaySessions.Turn turn)
         private Consumer<Optional<List<Document>>> waiting = news -> {};
         private boolean hasEnded;
 
-        void await(
-                Host host, RelaySessions.Turn turn, Consumer<Optional<List<Document>>> onResult) {
+        void await(Host host, RelaySessions.Turn turn, Consumer<Optional<List<Document>>> onResult) {
             Mailbox<Runnable> home = host.questions().callers().home();
             Runnable forget = host.patience().await(() -> home.put(this::end));
-            waiting =
-                    news -> {
-                        forget.run();
-                        if (news.isPresent()) {
-                            // The update goes first: a session without memory only begins anew.
-                            onResult.accept(
-                                    news.map(all -> all.stream().map(Open::opaque).toList()));
-                            host.sessions().keep(turn, this, LEASE);
-                        } else {
-                            onResult.accept(news);
-                        }
-                    };
+            waiting = news -> {
+                forget.run();
+                if (news.isPresent()) {
+                    // The update goes first: a session without memory only begins anew.
+                    onResult.accept(
+                            news.map(all -> all.stream().map(Open::opaque).toList()));
+                    host.sessions().keep(turn, this, LEASE);
+                } else {
+                    onResult.accept(news);
+                }
+            };
             if (hasEnded) {
                 end();
             }

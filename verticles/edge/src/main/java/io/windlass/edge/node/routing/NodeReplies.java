@@ -14,23 +14,17 @@ import java.util.List;
 final class NodeReplies {
     /** The node is overloaded. */
     static final Unavailable FULL =
-            new Unavailable(
-                    Reason.OVERLOADED,
-                    "too many requests waiting: send the same request again later");
+            new Unavailable(Reason.OVERLOADED, "too many requests waiting: send the same request again later");
 
     /** This node does not lead the partition. */
     static final Unavailable NOT_HERE =
-            new Unavailable(
-                    Reason.NO_LEADER,
-                    "another node leads the partition: send the same request again");
+            new Unavailable(Reason.NO_LEADER, "another node leads the partition: send the same request again");
 
     /**
      * This node has no replica of the partition. Clients see it only when a replica has just moved.
      */
-    static final Unavailable ELSEWHERE =
-            new Unavailable(
-                    Reason.REPLICA_BEHIND,
-                    "the partition has moved to another node: send the same request again");
+    static final Unavailable ELSEWHERE = new Unavailable(
+            Reason.REPLICA_BEHIND, "the partition has moved to another node: send the same request again");
 
     private NodeReplies() {}
 
@@ -71,8 +65,7 @@ final class NodeReplies {
     static Reply behind() {
         return Replies.unavailable(
                 Reason.REPLICA_BEHIND,
-                "this node does not have the requested position yet:"
-                        + " retry, or ask another node");
+                "this node does not have the requested position yet:" + " retry, or ask another node");
     }
 
     /** This node has no replica of a partition, whose number the reply has as its position. */

@@ -125,10 +125,7 @@ public final class NodeService implements Service, RunService {
      */
     public void align(Feature<?> feature, Consumer<Boolean> done) {
         relays.whenHosted(
-                feature.group(),
-                () ->
-                        SharedChanges.align(
-                                feature, groups.of(feature), forwarding, questions, done));
+                feature.group(), () -> SharedChanges.align(feature, groups.of(feature), forwarding, questions, done));
     }
 
     /** The format that the cluster writes; the newest on a standalone node. */
@@ -171,8 +168,7 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
-    public <S> void call(
-            Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
+    public <S> void call(Feature<S> feature, Verb<S> verb, Request request, Consumer<Reply> onReply) {
         if (!open) {
             onReply.accept(NodeReplies.starting());
             return;
@@ -185,40 +181,31 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void callAll(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies) {
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         callAllAtOnce(feature, verb, requests, onReplies);
     }
 
     @Override
     public <S> boolean callAllAtOnce(
-            Feature<S> feature,
-            Verb.Submit<S> verb,
-            List<Read<Request>> requests,
-            Consumer<List<Reply>> onReplies) {
+            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         Runnable again = () -> callAll(feature, verb, requests, onReplies);
         if (isEarly(feature, again, requests.size(), onReplies)) {
             return false;
         }
         ReplyWay<List<Reply>> way = way(requests.size(), onReplies);
         boolean[] isAtOnce = {true};
-        way.attempt(
-                () -> {
-                    List<Read<Verb.Intent<S>>> intents =
-                            requests.stream().map(read -> read.then(verb.reader()::read)).toList();
-                    isAtOnce[0] = BatchRun.planned(intents, groups.of(feature).size()).isEmpty();
-                    submitAll(feature, intents, way);
-                });
+        way.attempt(() -> {
+            List<Read<Verb.Intent<S>>> intents = requests.stream()
+                    .map(read -> read.then(verb.reader()::read))
+                    .toList();
+            isAtOnce[0] = BatchRun.planned(intents, groups.of(feature).size()).isEmpty();
+            submitAll(feature, intents, way);
+        });
         return isAtOnce[0];
     }
 
     @Override
-    public <S> void submitAll(
-            Feature<S> feature,
-            List<Read<Verb.Intent<S>>> intents,
-            Consumer<List<Reply>> onReplies) {
+    public <S> void submitAll(Feature<S> feature, List<Read<Verb.Intent<S>>> intents, Consumer<List<Reply>> onReplies) {
         int count = intents.size();
         Runnable again = () -> submitAll(feature, intents, onReplies);
         if (isEarly(feature, again, count, onReplies)) {
@@ -230,17 +217,12 @@ public final class NodeService implements Service, RunService {
             home.put(() -> onReplies.accept(NodeReplies.full(count)));
             return;
         }
-        ReplyWay<List<Reply>> way =
-                way(
-                        count,
-                        replies -> {
-                            admission.leave(count);
-                            onReplies.accept(replies);
-                        });
+        ReplyWay<List<Reply>> way = way(count, replies -> {
+            admission.leave(count);
+            onReplies.accept(replies);
+        });
         way.attempt(
-                () ->
-                        new BatchRun<>(feature, groups.of(feature), forwarding)
-                                .start(intents, submissions(), home, way));
+                () -> new BatchRun<>(feature, groups.of(feature), forwarding).start(intents, submissions(), home, way));
     }
 
     /** Returns the reply path for a batch of {@code count} requests. */
@@ -263,10 +245,7 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> void gather(
-            Feature<S> feature,
-            Verb.Gathering<S> gathering,
-            Freshness freshness,
-            Consumer<Reply> onReply) {
+            Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply) {
         Runnable again = () -> gather(feature, gathering, freshness, onReply);
         if (!isEarly(feature, again, onReply)) {
             ReplyWay<Reply> way = callers.home(onReply);
@@ -282,10 +261,8 @@ public final class NodeService implements Service, RunService {
         }
     }
 
-    private boolean isEarly(
-            Feature<?> feature, Runnable again, int count, Consumer<List<Reply>> onReplies) {
-        return isEarly(
-                feature, again, reply -> onReplies.accept(NodeReplies.repeated(count, reply)));
+    private boolean isEarly(Feature<?> feature, Runnable again, int count, Consumer<List<Reply>> onReplies) {
+        return isEarly(feature, again, reply -> onReplies.accept(NodeReplies.repeated(count, reply)));
     }
 
     /** Defers or refuses a request, and returns true, if the node or its group is not ready. */
@@ -305,15 +282,10 @@ public final class NodeService implements Service, RunService {
             return;
         }
         HostedGroup group = groups.home(feature);
-        Runnable start =
-                () ->
-                        new PackedCall<>(feature, packed, submissions())
-                                .start(
-                                        home,
-                                        () -> {
-                                            group.admission().leave(packed.count());
-                                            onDone.run();
-                                        });
+        Runnable start = () -> new PackedCall<>(feature, packed, submissions()).start(home, () -> {
+            group.admission().leave(packed.count());
+            onDone.run();
+        });
         Runnable refuse = () -> PackedCall.refuse(packed, NodeReplies.full(), onDone);
         int bytes = packed.count() * packed.commandBytes();
         group.batches().add(new WaitingBatches.Batch(packed.count(), bytes, home, start, refuse));
@@ -335,10 +307,7 @@ public final class NodeService implements Service, RunService {
 
     @Override
     public <S> Watch watch(
-            Feature<S> feature,
-            Verb.Watching<S> watching,
-            Request request,
-            Consumer<List<Document>> onNews) {
+            Feature<S> feature, Verb.Watching<S> watching, Request request, Consumer<List<Document>> onNews) {
         return WatchRun.start(this, feature, watching, request, onNews);
     }
 

@@ -35,14 +35,13 @@ final class PackedCall<S> {
             route(home, onDone);
             return;
         }
-        Consumer<Reply> then =
-                reply -> {
-                    if (reply.isAccepted()) {
-                        route(home, onDone);
-                    } else {
-                        refuse(packed, reply, onDone);
-                    }
-                };
+        Consumer<Reply> then = reply -> {
+            if (reply.isAccepted()) {
+                route(home, onDone);
+            } else {
+                refuse(packed, reply, onDone);
+            }
+        };
         home.put(() -> submissions.run(feature, before.get(), then));
     }
 
@@ -55,16 +54,13 @@ final class PackedCall<S> {
             home.put(() -> refuse(packed, NodeReplies.failed(), onDone));
             return;
         }
-        IndexesByPartition.Sender sender =
-                (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
-        new ReadBefore<>(feature, packed, partitions, forwarding, home)
-                .start(() -> shares.send(home, sender, onDone));
+        IndexesByPartition.Sender sender = (partition, indexes, onEnded) -> send(partition, indexes, home, onEnded);
+        new ReadBefore<>(feature, packed, partitions, forwarding, home).start(() -> shares.send(home, sender, onDone));
     }
 
     private void send(int partition, int[] indexes, Mailbox<Runnable> home, Runnable onEnded) {
         OpenPacked<S> commands = new OpenPacked<>(feature, forwarding.codecs(), packed, indexes);
-        new CommandDelivery(partitions.get(partition), forwarding.peers(), commands, home, onEnded)
-                .start();
+        new CommandDelivery(partitions.get(partition), forwarding.peers(), commands, home, onEnded).start();
     }
 
     /** Gives all commands one answer, and ends the call. */

@@ -47,15 +47,10 @@ final class PlanRun<S> {
     PlanRun(Feature<S> feature, Submissions submissions, Consumer<Reply> onReply) {
         this.feature = feature;
         this.submissions = submissions;
-        this.onReply =
-                submissions
-                        .forwarding()
-                        .callers()
-                        .home(
-                                reply -> {
-                                    release();
-                                    onReply.accept(reply);
-                                });
+        this.onReply = submissions.forwarding().callers().home(reply -> {
+            release();
+            onReply.accept(reply);
+        });
         this.partitions = submissions.groups().of(feature);
         this.home = submissions.forwarding().callers().home();
     }
@@ -80,32 +75,19 @@ final class PlanRun<S> {
         if (step instanceof Plan.Ask<S> ask) {
             ask(ask);
         } else if (step instanceof Plan.Submit<S> submit) {
-            submissions
-                    .forwarding()
-                    .deliver(
-                            feature,
-                            partitions.get(submit.partition()),
-                            submit.command(),
-                            reply -> {
-                                hasSubmitted = true;
-                                answered(List.of(reply), submit.then());
-                            });
+            submissions.forwarding().deliver(feature, partitions.get(submit.partition()), submit.command(), reply -> {
+                hasSubmitted = true;
+                answered(List.of(reply), submit.then());
+            });
         } else if (step instanceof Plan.Query<S> query) {
             submissions
                     .questions()
-                    .ask(
-                            feature,
-                            Read.good(query.asking()),
-                            Freshness.NEWEST,
-                            reply -> routed(reply, query.then()));
+                    .ask(feature, Read.good(query.asking()), Freshness.NEWEST, reply -> routed(reply, query.then()));
         } else if (step instanceof Plan.Execute<S> execute) {
-            submissions.submit(
-                    feature,
-                    Read.good(execute.intent()),
-                    reply -> {
-                        hasSubmitted = true;
-                        routed(reply, execute.then());
-                    });
+            submissions.submit(feature, Read.good(execute.intent()), reply -> {
+                hasSubmitted = true;
+                routed(reply, execute.then());
+            });
         } else if (step instanceof Plan.Retry<S> retry) {
             pause(retry);
         } else if (step instanceof Plan.Reserve<S> reserve) {
@@ -114,14 +96,8 @@ final class PlanRun<S> {
             call.call().accept(this::resume);
         } else {
             Answer answer = ((Plan.Done<S>) step).answer();
-            onReply.accept(
-                    routed.filter(reply -> reply.answer().equals(answer))
-                            .orElseGet(
-                                    () ->
-                                            new Reply(
-                                                    answer,
-                                                    List.copyOf(positions.values()),
-                                                    false)));
+            onReply.accept(routed.filter(reply -> reply.answer().equals(answer))
+                    .orElseGet(() -> new Reply(answer, List.copyOf(positions.values()), false)));
         }
     }
 
@@ -161,7 +137,8 @@ final class PlanRun<S> {
     }
 
     private void pause(Plan.Retry<S> retry) {
-        if (System.nanoTime() - startNanos >= partitions.get(0).settings().limits().waitNanos()) {
+        if (System.nanoTime() - startNanos
+                >= partitions.get(0).settings().limits().waitNanos()) {
             onReply.accept(Reply.of(retry.otherwise()));
         } else {
             home.later(() -> resume(retry.again()), pauseNanos);
@@ -176,36 +153,27 @@ final class PlanRun<S> {
         }
         SharedWait wait = new SharedWait();
         List<Reply> replies = new ArrayList<>();
-        Consumer<Reply> onPart =
-                reply -> {
-                    wait.end();
-                    replies.add(reply);
-                    if (replies.size() == step.questions().size()) {
-                        answered(replies, step.then());
-                    }
-                };
+        Consumer<Reply> onPart = reply -> {
+            wait.end();
+            replies.add(reply);
+            if (replies.size() == step.questions().size()) {
+                answered(replies, step.then());
+            }
+        };
         for (Map.Entry<Integer, BoundLookup<S>> one : step.questions().entrySet()) {
             PartitionVerticle partition = partitions.get(one.getKey());
             submissions
                     .questions()
-                    .ask(
-                            feature,
-                            partition,
-                            one.getValue(),
-                            Freshness.NEWEST,
-                            Optional.of(wait),
-                            onPart);
+                    .ask(feature, partition, one.getValue(), Freshness.NEWEST, Optional.of(wait), onPart);
         }
     }
 
     private void answered(List<Reply> replies, Function<Answer, Plan.Step<S>> then) {
-        replies.forEach(
-                reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));
-        Reply decisive =
-                replies.stream()
-                        .filter(reply -> !reply.isAccepted())
-                        .findFirst()
-                        .orElse(replies.get(0));
+        replies.forEach(reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));
+        Reply decisive = replies.stream()
+                .filter(reply -> !reply.isAccepted())
+                .findFirst()
+                .orElse(replies.get(0));
         resume(() -> then.apply(decisive.answer()));
     }
 }

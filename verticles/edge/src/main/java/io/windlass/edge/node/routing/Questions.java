@@ -28,10 +28,7 @@ import java.util.function.Supplier;
 record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Supplier<Relay> relay) {
     /** Queries one partition or all of them, or replies with the parse error in {@code read}. */
     <S> void ask(
-            Feature<S> feature,
-            Read<? extends Verb.Asking<S>> read,
-            Freshness freshness,
-            Consumer<Reply> onReply) {
+            Feature<S> feature, Read<? extends Verb.Asking<S>> read, Freshness freshness, Consumer<Reply> onReply) {
         if (read instanceof Read.Bad<?> bad) {
             onReply.accept(Reply.of(bad.why()));
             return;
@@ -46,13 +43,7 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
                         all.size(),
                         (Verb.Gathering<S>) asking,
                         (index, question, seen, onPart) ->
-                                ask(
-                                        feature,
-                                        all.get(index),
-                                        question,
-                                        freshness.after(seen),
-                                        Optional.empty(),
-                                        onPart),
+                                ask(feature, all.get(index), question, freshness.after(seen), Optional.empty(), onPart),
                         callers.home(onReply))
                 .start();
     }
@@ -63,21 +54,12 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
         if (past.isPresent()) {
             ask(feature, Read.good(past.get()), Freshness.of(request), onReply);
         } else {
-            ScanRun.start(
-                    this,
-                    scan.survey().apply(request),
-                    groups.of(feature),
-                    Freshness.of(request),
-                    onReply);
+            ScanRun.start(this, scan.survey().apply(request), groups.of(feature), Freshness.of(request), onReply);
         }
     }
 
     /** Asks one partition. */
-    <S> void ask(
-            Feature<S> feature,
-            Verb.Inquiry<S> inquiry,
-            Freshness freshness,
-            Consumer<Reply> onReply) {
+    <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Freshness freshness, Consumer<Reply> onReply) {
         Optional<PartitionVerticle> partition = groups.find(feature, inquiry.route());
         if (partition.isEmpty()) {
             onReply.accept(NodeReplies.across());
@@ -93,13 +75,7 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
             Freshness freshness,
             Optional<SharedWait> wait,
             Consumer<Reply> onReply) {
-        askAll(
-                feature,
-                partition,
-                List.of(question),
-                freshness,
-                wait,
-                replies -> onReply.accept(replies.get(0)));
+        askAll(feature, partition, List.of(question), freshness, wait, replies -> onReply.accept(replies.get(0)));
     }
 
     /**
@@ -114,31 +90,23 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
             Optional<SharedWait> wait,
             Consumer<List<Reply>> onReplies) {
         ReplyWay<List<Reply>> home = callers.home(onReplies, NodeReplies.failed(questions.size()));
-        Runnable elsewhere =
-                () ->
-                        home.attempt(
-                                () -> relay(feature, partition, questions, freshness, wait, home));
+        Runnable elsewhere = () -> home.attempt(() -> relay(feature, partition, questions, freshness, wait, home));
         if (!partition.isLocal()) {
             elsewhere.run();
             return;
         }
-        ReplyWay<List<Reply>> way =
-                callers.home(
-                        replies -> {
-                            // The replica has left while the questions were on their way, or
-                            // waiting.
-                            if (!partition.isLocal()
-                                    && replies.stream()
-                                            .anyMatch(
-                                                    reply ->
-                                                            reply.answer()
-                                                                    instanceof Unavailable)) {
-                                elsewhere.run();
-                            } else {
-                                home.accept(replies);
-                            }
-                        },
-                        NodeReplies.failed(questions.size()));
+        ReplyWay<List<Reply>> way = callers.home(
+                replies -> {
+                    // The replica has left while the questions were on their way, or
+                    // waiting.
+                    if (!partition.isLocal()
+                            && replies.stream().anyMatch(reply -> reply.answer() instanceof Unavailable)) {
+                        elsewhere.run();
+                    } else {
+                        home.accept(replies);
+                    }
+                },
+                NodeReplies.failed(questions.size()));
         new AskRun<>(feature, partition, questions, wait, way).start(freshness);
     }
 
@@ -152,32 +120,25 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
         List<BoundLookup<S>> bound =
                 questions.stream().flatMap(one -> one.asLookup().stream()).toList();
         if (bound.size() < questions.size()) {
-            home.accept(
-                    NodeReplies.repeated(
-                            questions.size(),
-                            NodeReplies.elsewhere(partition.settings().number())));
+            home.accept(NodeReplies.repeated(
+                    questions.size(), NodeReplies.elsewhere(partition.settings().number())));
             return;
         }
-        var task =
-                new RelayTasks.Ask<>(
-                        feature, bound.stream().map(BoundLookup::lookup).toList(), freshness);
-        RelayRun<?> run =
-                relay.get()
-                        .of(
-                                partition,
-                                task,
-                                found -> {
-                                    for (int i = 0; i < found.size(); i++) {
-                                        found.get(i).result().ifPresent(bound.get(i)::receive);
-                                    }
-                                    home.accept(
-                                            found.stream().map(RelayTasks.Found::reply).toList());
-                                },
-                                why ->
-                                        home.accept(
-                                                NodeReplies.repeated(
-                                                        questions.size(), Reply.of(why))))
-                        .start();
+        var task = new RelayTasks.Ask<>(
+                feature, bound.stream().map(BoundLookup::lookup).toList(), freshness);
+        RelayRun<?> run = relay.get()
+                .of(
+                        partition,
+                        task,
+                        found -> {
+                            for (int i = 0; i < found.size(); i++) {
+                                found.get(i).result().ifPresent(bound.get(i)::receive);
+                            }
+                            home.accept(
+                                    found.stream().map(RelayTasks.Found::reply).toList());
+                        },
+                        why -> home.accept(NodeReplies.repeated(questions.size(), Reply.of(why))))
+                .start();
         wait.ifPresent(shared -> shared.await(run::hurry));
     }
 
@@ -191,19 +152,17 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
             Freshness freshness,
             Consumer<List<Reply>> onReplies) {
         List<PartitionVerticle> all = groups.of(feature);
-        SplitByPartition<Verb.Inquiry<S>> shares =
-                new SplitByPartition<>(all.size(), inquiries.size());
+        SplitByPartition<Verb.Inquiry<S>> shares = new SplitByPartition<>(all.size(), inquiries.size());
         inquiries.forEach(shares::add);
         shares.send(
                 callers.home(),
-                share ->
-                        askAll(
-                                feature,
-                                all.get(share.partition()),
-                                share.items().stream().map(Verb.Inquiry::question).toList(),
-                                freshness,
-                                Optional.empty(),
-                                share.onReplies()),
+                share -> askAll(
+                        feature,
+                        all.get(share.partition()),
+                        share.items().stream().map(Verb.Inquiry::question).toList(),
+                        freshness,
+                        Optional.empty(),
+                        share.onReplies()),
                 onReplies);
     }
 }

@@ -50,17 +50,14 @@ record ReadBefore<S>(
     private void read(int index, int[] indexes, Runnable done) {
         PartitionVerticle partition = partitions.get(index);
         ReadCommand<S> command = packed.reading(indexes);
-        Consumer<Answer> take =
-                answer ->
-                        home.put(
-                                () -> {
-                                    try {
-                                        packed.read(indexes, answer);
-                                    } catch (RuntimeException | Error exception) {
-                                        InternalErrors.ROUTING.add(exception);
-                                    }
-                                    done.run();
-                                });
+        Consumer<Answer> take = answer -> home.put(() -> {
+            try {
+                packed.read(indexes, answer);
+            } catch (RuntimeException | Error exception) {
+                InternalErrors.ROUTING.add(exception);
+            }
+            done.run();
+        });
         if (forwarding.format().inUse() < ReadCommand.FORMAT) {
             readReplica(partition, command, take);
         } else {
@@ -69,8 +66,7 @@ record ReadBefore<S>(
     }
 
     /** During an upgrade the leader may not know the command, and every node has a replica. */
-    private void readReplica(
-            PartitionVerticle partition, ReadCommand<S> command, Consumer<Answer> take) {
+    private void readReplica(PartitionVerticle partition, ReadCommand<S> command, Consumer<Answer> take) {
         if (!partition.read(Freshness.NEWEST, here -> take.accept(answer(here, command)))) {
             take.accept(NodeReplies.FULL);
         }
@@ -78,8 +74,7 @@ record ReadBefore<S>(
 
     private Answer answer(Optional<Partition> here, ReadCommand<S> command) {
         try {
-            return here.map(replica -> command.read(replica.committed(feature)))
-                    .orElse(NodeReplies.NOT_HERE);
+            return here.map(replica -> command.read(replica.committed(feature))).orElse(NodeReplies.NOT_HERE);
         } catch (RuntimeException | Error exception) {
             InternalErrors.ROUTING.add(exception);
             return Unavailable.FAILED;

@@ -53,22 +53,15 @@ final class Relay {
         this.loop = vertx.getOrCreateContext();
         this.sessions = new RelaySessions(memory);
         this.desk = new RelayDesk(memory, this::start, System::nanoTime);
-        loop.runOnContext(
-                now ->
-                        vertx.setPeriodic(
-                                TICK_MILLIS,
-                                timer -> {
-                                    desk.tick();
-                                    sessions.tick();
-                                }));
+        loop.runOnContext(now -> vertx.setPeriodic(TICK_MILLIS, timer -> {
+            desk.tick();
+            sessions.tick();
+        }));
     }
 
     /** Prepares the run of a task, whose result or failure comes back to the calling loop. */
     <T> RelayRun<T> of(
-            PartitionVerticle partition,
-            RelayTask<T> task,
-            Consumer<T> onResult,
-            Consumer<Unavailable> onFailure) {
+            PartitionVerticle partition, RelayTask<T> task, Consumer<T> onResult, Consumer<Unavailable> onFailure) {
         return new RelayRun<>(this, partition, task, onResult, onFailure);
     }
 
@@ -77,35 +70,24 @@ final class Relay {
         loop.runOnContext(now -> desk.serve(node, partition, source, onAnswer));
     }
 
-    private Optional<Runnable> start(
-            int number, byte[] bytes, Consumer<Optional<byte[]>> onResult) {
-        Optional<PartitionVerticle> partition =
-                partitions.apply(number).filter(PartitionVerticle::isLocal);
+    private Optional<Runnable> start(int number, byte[] bytes, Consumer<Optional<byte[]>> onResult) {
+        Optional<PartitionVerticle> partition = partitions.apply(number).filter(PartitionVerticle::isLocal);
         if (partition.isEmpty()) {
             return Optional.empty();
         }
         SharedWait patience = new SharedWait();
         try {
             Order order = (Order) forwarding.codecs().values().read(bytes);
-            if (!(order.task instanceof RelayTasks.AwaitTables)
-                    && !service.serves(partition.get())) {
+            if (!(order.task instanceof RelayTasks.AwaitTables) && !service.serves(partition.get())) {
                 return Optional.empty();
             }
-            runHere(
-                    partition.get(),
-                    order.task,
-                    patience,
-                    value -> {
-                        if (value.isEmpty()) {
-                            onResult.accept(Optional.empty());
-                        } else {
-                            encode(
-                                    new Result(
-                                            value.get(),
-                                            service.tables().newerThan(number, order.tables)),
-                                    onResult);
-                        }
-                    });
+            runHere(partition.get(), order.task, patience, value -> {
+                if (value.isEmpty()) {
+                    onResult.accept(Optional.empty());
+                } else {
+                    encode(new Result(value.get(), service.tables().newerThan(number, order.tables)), onResult);
+                }
+            });
         } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
             unknown.add(ofAnotherVersion);
             return Optional.empty();
@@ -121,29 +103,12 @@ final class Relay {
      * tasks.
      */
     <T> void runHere(
-            PartitionVerticle partition,
-            RelayTask<T> task,
-            SharedWait patience,
-            Consumer<Optional<T>> onResult) {
-        onLoop(
-                () -> {
-                    ReplyWay<T> way =
-                            forwarding
-                                    .callers()
-                                    .home(
-                                            value -> onResult.accept(Optional.ofNullable(value)),
-                                            null);
-                    way.attempt(
-                            () ->
-                                    task.run(
-                                            new RelayTask.Host(
-                                                    service,
-                                                    service.questions(),
-                                                    partition,
-                                                    sessions,
-                                                    patience),
-                                            way));
-                });
+            PartitionVerticle partition, RelayTask<T> task, SharedWait patience, Consumer<Optional<T>> onResult) {
+        onLoop(() -> {
+            ReplyWay<T> way = forwarding.callers().home(value -> onResult.accept(Optional.ofNullable(value)), null);
+            way.attempt(() ->
+                    task.run(new RelayTask.Host(service, service.questions(), partition, sessions, patience), way));
+        });
     }
 
     /** On a worker, because a partition may share this loop. */

@@ -24,14 +24,10 @@ final class RelayRun<T> {
     /** A longer result is decoded on a worker. */
     private static final int INLINE_BYTES_MAX = 32 << 10;
 
-    private static final Unavailable NO_REPLICA =
-            new Unavailable(
-                    Unavailable.Reason.NO_LEADER,
-                    "no replica of the partition answered in time: send the same request again");
+    private static final Unavailable NO_REPLICA = new Unavailable(
+            Unavailable.Reason.NO_LEADER, "no replica of the partition answered in time: send the same request again");
     private static final Unavailable UNKNOWN =
-            new Unavailable(
-                    Unavailable.Reason.OUTCOME_UNKNOWN,
-                    "the outcome is not known yet: retry with the same id");
+            new Unavailable(Unavailable.Reason.OUTCOME_UNKNOWN, "the outcome is not known yet: retry with the same id");
 
     private final Relay relay;
     private final PartitionVerticle partition;
@@ -81,16 +77,14 @@ final class RelayRun<T> {
         if (!earlier.isEmpty()) {
             untried.add(earlier);
         }
-        comeHome(
-                () -> {
-                    order =
-                            relay.forwarding()
-                                    .codecs()
-                                    .values()
-                                    .write(new Relay.Order(task, relay.tables().version(number())));
-                    deadlineNanos = System.nanoTime() + partition.settings().limits().waitNanos();
-                    round();
-                });
+        comeHome(() -> {
+            order = relay.forwarding()
+                    .codecs()
+                    .values()
+                    .write(new Relay.Order(task, relay.tables().version(number())));
+            deadlineNanos = System.nanoTime() + partition.settings().limits().waitNanos();
+            round();
+        });
         return this;
     }
 
@@ -101,13 +95,12 @@ final class RelayRun<T> {
 
     /** Ends the task's wait for news. Any thread. */
     void hurry() {
-        home.put(
-                () -> {
-                    isHurried = true;
-                    if (!hasEnded && task.mayWait()) {
-                        hurry.run();
-                    }
-                });
+        home.put(() -> {
+            isHurried = true;
+            if (!hasEnded && task.mayWait()) {
+                hurry.run();
+            }
+        });
     }
 
     private int number() {
@@ -130,21 +123,11 @@ final class RelayRun<T> {
                     partition,
                     task,
                     patience,
-                    result ->
-                            comeHome(
-                                    () ->
-                                            result.ifPresentOrElse(
-                                                    this::succeed,
-                                                    () -> fail(Unavailable.FAILED))));
+                    result -> comeHome(() -> result.ifPresentOrElse(this::succeed, () -> fail(Unavailable.FAILED))));
         } else if (!untried.isEmpty()) {
             node = untried.remove();
-            RelayCall call =
-                    new RelayCall(
-                            peers,
-                            relay.memory(),
-                            node,
-                            number(),
-                            (how, bytes) -> comeHome(() -> ended(how, bytes)));
+            RelayCall call = new RelayCall(
+                    peers, relay.memory(), node, number(), (how, bytes) -> comeHome(() -> ended(how, bytes)));
             hurry = call::hurry;
             call.start(order);
         } else {
@@ -189,14 +172,7 @@ final class RelayRun<T> {
             Vertx.currentContext()
                     .executeBlocking(() -> codec.read(bytes), false)
                     .onComplete(
-                            done ->
-                                    comeHome(
-                                            () ->
-                                                    take(
-                                                            () ->
-                                                                    done.succeeded()
-                                                                            ? done.result()
-                                                                            : codec.read(bytes))));
+                            done -> comeHome(() -> take(() -> done.succeeded() ? done.result() : codec.read(bytes))));
         }
     }
 
@@ -215,15 +191,14 @@ final class RelayRun<T> {
     }
 
     private void comeHome(Runnable step) {
-        home.put(
-                () -> {
-                    try {
-                        step.run();
-                    } catch (RuntimeException | Error exception) {
-                        InternalErrors.ROUTING.add(exception);
-                        fail(Unavailable.FAILED);
-                    }
-                });
+        home.put(() -> {
+            try {
+                step.run();
+            } catch (RuntimeException | Error exception) {
+                InternalErrors.ROUTING.add(exception);
+                fail(Unavailable.FAILED);
+            }
+        });
     }
 
     private void succeed(T result) {

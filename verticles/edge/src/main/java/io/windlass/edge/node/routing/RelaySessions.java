@@ -70,9 +70,7 @@ final class RelaySessions {
             session.end();
             return false;
         }
-        idle.put(
-                turn.session,
-                new Idle(session, turn.step + 1, bytes, System.nanoTime() + lease.toNanos()));
+        idle.put(turn.session, new Idle(session, turn.step + 1, bytes, System.nanoTime() + lease.toNanos()));
         return true;
     }
 

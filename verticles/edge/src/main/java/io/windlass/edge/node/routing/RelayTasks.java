@@ -29,11 +29,9 @@ final class RelayTasks {
         @Override
         public void run(Host host, ReplyWay<List<Found>> onResult) {
             Object[] results = new Object[lookups.size()];
-            List<Question<S>> questions =
-                    IntStream.range(0, results.length)
-                            .<Question<S>>mapToObj(
-                                    i -> lookups.get(i).into(result -> results[i] = result))
-                            .toList();
+            List<Question<S>> questions = IntStream.range(0, results.length)
+                    .<Question<S>>mapToObj(i -> lookups.get(i).into(result -> results[i] = result))
+                    .toList();
             host.questions()
                     .askAll(
                             feature,
@@ -41,16 +39,9 @@ final class RelayTasks {
                             questions,
                             freshness,
                             Optional.of(host.patience()),
-                            replies ->
-                                    onResult.accept(
-                                            IntStream.range(0, results.length)
-                                                    .mapToObj(
-                                                            i ->
-                                                                    new Found(
-                                                                            replies.get(i),
-                                                                            Optional.ofNullable(
-                                                                                    results[i])))
-                                                    .toList()));
+                            replies -> onResult.accept(IntStream.range(0, results.length)
+                                    .mapToObj(i -> new Found(replies.get(i), Optional.ofNullable(results[i])))
+                                    .toList()));
         }
 
         @Override
@@ -71,8 +62,7 @@ final class RelayTasks {
      * A client's whole request. The result of a success is its document, if that must keep its
      * class.
      */
-    record Call<S>(Feature<S> feature, Origin origin, boolean isRepeatable)
-            implements RelayTask<Found> {
+    record Call<S>(Feature<S> feature, Origin origin, boolean isRepeatable) implements RelayTask<Found> {
         @Override
         @SuppressWarnings("unchecked") // The origin is that of a request to this feature.
         public void run(Host host, ReplyWay<Found> onResult) {
@@ -101,14 +91,10 @@ final class RelayTasks {
         static Reply reply(Found found) {
             Reply reply = found.reply;
             return found.result
-                    .map(
-                            document ->
-                                    new Reply(
-                                            new Answer.Accepted(
-                                                    ((Answer.Accepted) reply.answer()).success(),
-                                                    (Document) document),
-                                            reply.positions(),
-                                            reply.replayed()))
+                    .map(document -> new Reply(
+                            new Answer.Accepted(((Answer.Accepted) reply.answer()).success(), (Document) document),
+                            reply.positions(),
+                            reply.replayed()))
                     .orElse(reply);
         }
     }
@@ -126,25 +112,18 @@ final class RelayTasks {
         @Override
         public void run(Host host, ReplyWay<Boolean> onResult) {
             if (version == 0) {
-                if (!host.partition()
-                        .read(Freshness.NEWEST, here -> onResult.accept(here.isPresent()))) {
+                if (!host.partition().read(Freshness.NEWEST, here -> onResult.accept(here.isPresent()))) {
                     onResult.accept(false);
                 }
                 return;
             }
             Vertx vertx = host.questions().vertx();
             SharedTables tables = host.service().tables();
-            Runnable forget =
-                    tables.await(
-                            host.partition().settings().number(),
-                            version,
-                            () -> onResult.accept(true));
-            vertx.setTimer(
-                    WAIT_MILLIS,
-                    timer -> {
-                        forget.run();
-                        onResult.accept(true);
-                    });
+            Runnable forget = tables.await(host.partition().settings().number(), version, () -> onResult.accept(true));
+            vertx.setTimer(WAIT_MILLIS, timer -> {
+                forget.run();
+                onResult.accept(true);
+            });
         }
     }
 }

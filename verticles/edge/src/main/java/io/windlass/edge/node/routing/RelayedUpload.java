@@ -17,10 +17,8 @@ final class RelayedUpload implements Page.Relayed {
     /** The longest time that a client may take for one part. */
     private static final Duration LEASE = Duration.ofMinutes(2);
 
-    private static final Unavailable BROKEN =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "the node that was reading the file has left: send the file again");
+    private static final Unavailable BROKEN = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND, "the node that was reading the file has left: send the file again");
 
     private final Relay relay;
     private final Feature<?> feature;
@@ -40,14 +38,11 @@ final class RelayedUpload implements Page.Relayed {
     public void next(byte[] bytes, boolean isLast, Consumer<Answer> onAnswer) {
         RelayTask<Answer> task = new Part<>(feature, origin, turn, ByteBuffer.wrap(bytes), isLast);
         turn = turn.next();
-        last =
-                Optional.of(
-                        relay.of(partition, task, onAnswer, onAnswer::accept)
-                                .startAt(last.map(RelayRun::node).orElse("")));
+        last = Optional.of(relay.of(partition, task, onAnswer, onAnswer::accept)
+                .startAt(last.map(RelayRun::node).orElse("")));
     }
 
-    private record Open<S>(Page.Parts<S> parts, PageRequest request)
-            implements RelaySessions.Session {
+    private record Open<S>(Page.Parts<S> parts, PageRequest request) implements RelaySessions.Session {
         @Override
         public long memoryBytes() {
             return parts.memoryBytes();
@@ -60,11 +55,7 @@ final class RelayedUpload implements Page.Relayed {
     }
 
     private record Part<S>(
-            Feature<S> feature,
-            PageOrigin origin,
-            RelaySessions.Turn turn,
-            ByteBuffer bytes,
-            boolean isLast)
+            Feature<S> feature, PageOrigin origin, RelaySessions.Turn turn, ByteBuffer bytes, boolean isLast)
             implements RelayTask<Answer> {
         /** Only the last part changes anything. */
         @Override
@@ -81,19 +72,12 @@ final class RelayedUpload implements Page.Relayed {
                 return;
             }
             PageRequest request = origin.request(host.service());
-            Open<S> open =
-                    (Open<S>)
-                            known.orElseGet(
-                                    () ->
-                                            new Open<>(
-                                                    ((Page.PartsReader<S>) origin.page().reader())
-                                                            .open(request),
-                                                    request));
+            Open<S> open = (Open<S>) known.orElseGet(
+                    () -> new Open<>(((Page.PartsReader<S>) origin.page().reader()).open(request), request));
             host.questions()
                     .vertx()
                     .executeBlocking(() -> open.parts.next(copy(), isLast), false)
-                    .onSuccess(
-                            reading -> onResult.attempt(() -> serve(host, open, reading, onResult)))
+                    .onSuccess(reading -> onResult.attempt(() -> serve(host, open, reading, onResult)))
                     .onFailure(onResult::fail);
         }
 
@@ -103,18 +87,12 @@ final class RelayedUpload implements Page.Relayed {
             return all;
         }
 
-        private void serve(
-                Host host, Open<S> open, Page.Reading<S> reading, Consumer<Answer> onResult) {
-            host.service()
-                    .call(
-                            feature,
-                            reading.verb(),
-                            open.request,
-                            reply -> {
-                                boolean goesOn = reply.isAccepted() && !isLast;
-                                boolean isFull = goesOn && !host.sessions().keep(turn, open, LEASE);
-                                onResult.accept(isFull ? NodeReplies.FULL : reply.answer());
-                            });
+        private void serve(Host host, Open<S> open, Page.Reading<S> reading, Consumer<Answer> onResult) {
+            host.service().call(feature, reading.verb(), open.request, reply -> {
+                boolean goesOn = reply.isAccepted() && !isLast;
+                boolean isFull = goesOn && !host.sessions().keep(turn, open, LEASE);
+                onResult.accept(isFull ? NodeReplies.FULL : reply.answer());
+            });
         }
     }
 }

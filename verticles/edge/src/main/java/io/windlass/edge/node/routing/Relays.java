@@ -39,28 +39,19 @@ public final class Relays implements Uploads {
     }
 
     /** Hosts a group as soon as this node has the shared tables of its lowest partition. */
-    void host(
-            String group,
-            List<PartitionVerticle> partitions,
-            Consumer<PartitionVerticle> onHosted) {
+    void host(String group, List<PartitionVerticle> partitions, Consumer<PartitionVerticle> onHosted) {
         partitions.forEach(
                 partition -> partition.onLocalChange(() -> partition.watches().departed()));
         List<Future<Void>> tables = partitions.stream().map(this::follow).toList();
-        hosting.put(
-                group,
-                tables.get(0)
-                        .map(
-                                known -> {
-                                    groups.host(group, partitions);
-                                    partitions.forEach(onHosted);
-                                    return null;
-                                }));
+        hosting.put(group, tables.get(0).map(known -> {
+            groups.host(group, partitions);
+            partitions.forEach(onHosted);
+            return null;
+        }));
     }
 
     private Future<Void> follow(PartitionVerticle partition) {
-        return relay.isPresent()
-                ? TableFollower.start(relay.get(), partition)
-                : Future.succeededFuture();
+        return relay.isPresent() ? TableFollower.start(relay.get(), partition) : Future.succeededFuture();
     }
 
     /**

@@ -30,9 +30,7 @@ final class ReplyMailboxes {
 
     private Mailbox<Runnable> home(ContextInternal caller) {
         Mailbox<Runnable> mailbox = mailboxes.get(caller);
-        return mailbox == null
-                ? mailboxes.computeIfAbsent(caller, ReplyMailboxes::mailboxOf)
-                : mailbox;
+        return mailbox == null ? mailboxes.computeIfAbsent(caller, ReplyMailboxes::mailboxOf) : mailbox;
     }
 
     /** Unwraps the per-request context of Vert.x to get the event loop's own. */
@@ -41,7 +39,6 @@ final class ReplyMailboxes {
     }
 
     private static Mailbox<Runnable> mailboxOf(ContextInternal context) {
-        return new Mailbox<>(
-                new ContextLoop(context), Long.MAX_VALUE, reply -> 0, Runnable::run, () -> {});
+        return new Mailbox<>(new ContextLoop(context), Long.MAX_VALUE, reply -> 0, Runnable::run, () -> {});
     }
 }

@@ -7,8 +7,7 @@ public enum RoutingRejection implements Rejection {
     /** The request's ids live in different partitions. */
     NOT_SUPPORTED_ACROSS_PARTITIONS;
 
-    private static final Terms TERMS =
-            new Terms(22, 501, Retry.NEVER, "The accounts live in different partitions");
+    private static final Terms TERMS = new Terms(22, 501, Retry.NEVER, "The accounts live in different partitions");
 
     @Override
     public Terms terms() {

@@ -45,37 +45,27 @@ final class ScanRun {
                     freshness,
                     questions.callers().home(found::complete, failed(NodeReplies.failed())));
         }
-        Future.all(all)
-                .onSuccess(
-                        done -> {
-                            List<RelayTasks.Found> found =
-                                    all.stream().map(Future::result).toList();
-                            Optional<Reply> refusal =
-                                    found.stream()
-                                            .map(RelayTasks.Found::reply)
-                                            .filter(one -> !one.isAccepted())
-                                            .findFirst();
-                            if (refusal.isPresent()) {
-                                onReply.accept(refusal.get());
-                                return;
-                            }
-                            List<Position> positions =
-                                    found.stream()
-                                            .flatMap(one -> one.reply().positions().stream())
-                                            .toList();
-                            List<P> parts =
-                                    found.stream()
-                                            .map(one -> (P) one.result().orElseThrow())
-                                            .toList();
-                            questions
-                                    .vertx()
-                                    .executeBlocking(() -> survey.join(parts), false)
-                                    .onSuccess(
-                                            answer ->
-                                                    onReply.accept(
-                                                            new Reply(answer, positions, false)))
-                                    .onFailure(onReply::fail);
-                        });
+        Future.all(all).onSuccess(done -> {
+            List<RelayTasks.Found> found = all.stream().map(Future::result).toList();
+            Optional<Reply> refusal = found.stream()
+                    .map(RelayTasks.Found::reply)
+                    .filter(one -> !one.isAccepted())
+                    .findFirst();
+            if (refusal.isPresent()) {
+                onReply.accept(refusal.get());
+                return;
+            }
+            List<Position> positions = found.stream()
+                    .flatMap(one -> one.reply().positions().stream())
+                    .toList();
+            List<P> parts =
+                    found.stream().map(one -> (P) one.result().orElseThrow()).toList();
+            questions
+                    .vertx()
+                    .executeBlocking(() -> survey.join(parts), false)
+                    .onSuccess(answer -> onReply.accept(new Reply(answer, positions, false)))
+                    .onFailure(onReply::fail);
+        });
     }
 
     /** Reads the part of one partition; {@code onPart} is called on any thread. */
@@ -97,31 +87,22 @@ final class ScanRun {
                     .start();
             return;
         }
-        ReplyWay<RelayTasks.Found> way =
-                questions.callers().home(onPart, failed(NodeReplies.failed()));
+        ReplyWay<RelayTasks.Found> way = questions.callers().home(onPart, failed(NodeReplies.failed()));
         Mailbox<Runnable> home = questions.callers().home();
         BiConsumer<Cut, Moment> onCut =
                 (cut, moment) -> home.put(() -> read(questions.vertx(), survey, cut, moment, way));
         Consumer<Partition> freeze = rows -> way.attempt(() -> rows.cut(onCut));
         if (!partition.read(
-                freshness,
-                here ->
-                        here.ifPresentOrElse(
-                                freeze, () -> way.accept(failed(NodeReplies.behind()))))) {
+                freshness, here -> here.ifPresentOrElse(freeze, () -> way.accept(failed(NodeReplies.behind()))))) {
             way.accept(failed(NodeReplies.full()));
         }
     }
 
-    private static void read(
-            Vertx vertx, Survey<?> survey, Cut cut, Moment moment, ReplyWay<RelayTasks.Found> way) {
+    private static void read(Vertx vertx, Survey<?> survey, Cut cut, Moment moment, ReplyWay<RelayTasks.Found> way) {
         // In order, so that a scan of many partitions takes one worker and not all of them.
         vertx.executeBlocking(() -> survey.part(cut, moment), true)
-                .onSuccess(
-                        part ->
-                                way.accept(
-                                        new RelayTasks.Found(
-                                                Reply.at(Answer.done(out -> {}), moment),
-                                                Optional.of(part))))
+                .onSuccess(part ->
+                        way.accept(new RelayTasks.Found(Reply.at(Answer.done(out -> {}), moment), Optional.of(part))))
                 .onFailure(way::fail);
     }
 

@@ -35,30 +35,24 @@ final class SharedChanges {
             Questions questions,
             Consumer<Boolean> done) {
         AtomicBoolean isDone = new AtomicBoolean();
-        Consumer<Boolean> once =
-                areAlike -> {
-                    if (isDone.compareAndSet(false, true)) {
-                        done.accept(areAlike);
-                    }
-                };
-        List<Replica> replicas =
-                partitions.stream()
-                        .map(partition -> new Replica(partition, forwarding, questions, once))
-                        .toList();
-        Alignment.start(
-                feature,
-                replicas,
-                areAlike -> {
-                    if (areAlike) {
-                        catchUp(feature, replicas, 0, once);
-                    } else {
-                        once.accept(false);
-                    }
-                });
+        Consumer<Boolean> once = areAlike -> {
+            if (isDone.compareAndSet(false, true)) {
+                done.accept(areAlike);
+            }
+        };
+        List<Replica> replicas = partitions.stream()
+                .map(partition -> new Replica(partition, forwarding, questions, once))
+                .toList();
+        Alignment.start(feature, replicas, areAlike -> {
+            if (areAlike) {
+                catchUp(feature, replicas, 0, once);
+            } else {
+                once.accept(false);
+            }
+        });
     }
 
-    private static <S> void catchUp(
-            Feature<S> feature, List<Replica> replicas, int from, Consumer<Boolean> done) {
+    private static <S> void catchUp(Feature<S> feature, List<Replica> replicas, int from, Consumer<Boolean> done) {
         if (from == replicas.size()) {
             done.accept(true);
             return;
@@ -77,10 +71,7 @@ final class SharedChanges {
      * @param done receives false if a task throws
      */
     private record Replica(
-            PartitionVerticle partition,
-            Forwarding forwarding,
-            Questions questions,
-            Consumer<Boolean> done)
+            PartitionVerticle partition, Forwarding forwarding, Questions questions, Consumer<Boolean> done)
             implements Alignment.Post {
         private void attempt(Runnable task) {
             try {
@@ -97,8 +88,7 @@ final class SharedChanges {
         }
 
         @Override
-        public <S, R> void look(
-                Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
+        public <S, R> void look(Feature<S> feature, RowLookup<S, R> lookup, Consumer<R> then, Runnable otherwise) {
             AtomicReference<R> found = new AtomicReference<>();
             ask(feature, lookup.into(found::set), () -> then.accept(found.get()), otherwise);
         }
@@ -114,13 +104,9 @@ final class SharedChanges {
         }
 
         @Override
-        public <S> void submit(
-                Feature<S> feature, List<Command<S>> commands, Consumer<Boolean> onDone) {
+        public <S> void submit(Feature<S> feature, List<Command<S>> commands, Consumer<Boolean> onDone) {
             forwarding.deliver(
-                    feature,
-                    partition,
-                    commands,
-                    replies -> attempt(() -> onDone.accept(areDecided(replies))));
+                    feature, partition, commands, replies -> attempt(() -> onDone.accept(areDecided(replies))));
         }
 
         private static boolean areDecided(List<Reply> replies) {

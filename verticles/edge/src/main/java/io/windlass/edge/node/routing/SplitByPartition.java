@@ -75,14 +75,11 @@ final class SplitByPartition<T extends Verb.Routed<?>> {
         for (int index : some) {
             items.add(requests.get(index));
         }
-        return new Share<>(
-                partition,
-                items,
-                ofShare -> {
-                    for (int i = 0; i < some.length; i++) {
-                        replies[some[i]] = ofShare.get(i);
-                    }
-                    onEnded.run();
-                });
+        return new Share<>(partition, items, ofShare -> {
+            for (int i = 0; i < some.length; i++) {
+                replies[some[i]] = ofShare.get(i);
+            }
+            onEnded.run();
+        });
     }
 }

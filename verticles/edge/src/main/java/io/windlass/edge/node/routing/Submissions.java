@@ -44,18 +44,13 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
             onReply.accept(NodeReplies.full());
             return;
         }
-        ReplyWay<Reply> leaving =
-                forwarding
-                        .callers()
-                        .home(
-                                reply -> {
-                                    admission.leave(1);
-                                    onReply.accept(reply);
-                                });
-        Consumer<Reply> then =
-                intent.route().isShared()
-                        ? reply -> leaving.attempt(() -> everywhere(feature, reply, leaving))
-                        : leaving;
+        ReplyWay<Reply> leaving = forwarding.callers().home(reply -> {
+            admission.leave(1);
+            onReply.accept(reply);
+        });
+        Consumer<Reply> then = intent.route().isShared()
+                ? reply -> leaving.attempt(() -> everywhere(feature, reply, leaving))
+                : leaving;
         leaving.attempt(() -> forwarding.deliver(feature, partition.get(), intent.command(), then));
     }
 

@@ -35,15 +35,10 @@ final class TableFollower {
             known.tryComplete();
         } else if (!isBusy) {
             isBusy = true;
-            long version =
-                    known.future().isComplete()
-                            ? relay.tables().version(partition.settings().number())
-                            : 0;
-            relay.of(
-                            partition,
-                            new RelayTasks.AwaitTables(version),
-                            this::answered,
-                            why -> answered(false))
+            long version = known.future().isComplete()
+                    ? relay.tables().version(partition.settings().number())
+                    : 0;
+            relay.of(partition, new RelayTasks.AwaitTables(version), this::answered, why -> answered(false))
                     .start();
         }
     }

@@ -15,9 +15,7 @@ final class UnknownValueLog {
 
     void add(ValueCodec.UnknownValueException unknown) {
         if (reported.size() < REPORTS_MAX && reported.add(unknown.getMessage())) {
-            LOG.warn(
-                    "a relayed request cannot be read, finish the upgrade of all nodes: {}",
-                    unknown.getMessage());
+            LOG.warn("a relayed request cannot be read, finish the upgrade of all nodes: {}", unknown.getMessage());
         }
     }
 }

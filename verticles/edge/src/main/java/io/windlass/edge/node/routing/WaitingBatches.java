@@ -30,8 +30,7 @@ final class WaitingBatches {
      * @param start runs when the batch is admitted
      * @param refuse runs if the queue is full or the wait times out
      */
-    record Batch(
-            int commands, int bytes, Mailbox<Runnable> home, Runnable start, Runnable refuse) {}
+    record Batch(int commands, int bytes, Mailbox<Runnable> home, Runnable start, Runnable refuse) {}
 
     /** An empty queue for batches of at most {@code bytesMax} bytes together. */
     WaitingBatches(Admission admission, long bytesMax) {

@@ -61,23 +61,15 @@ final class WatchRun<S> implements Watch {
         }
         PartitionVerticle partition =
                 questions.groups().find(feature, watching.first().route()).orElseThrow();
-        return new WatchRun<>(questions, feature, partition, Origin.of(request), onNews)
-                .begin(watching.watcher());
+        return new WatchRun<>(questions, feature, partition, Origin.of(request), onNews).begin(watching.watcher());
     }
 
     /** Starts watching; the first update is delivered after this method returns. */
     Watch begin(Watcher<S> watcher) {
         if (partition.isLocal()) {
-            local =
-                    Optional.of(
-                            partition
-                                    .watches()
-                                    .add(
-                                            partition,
-                                            feature,
-                                            watcher,
-                                            news -> home.put(() -> tell(news)),
-                                            () -> home.put(this::left)));
+            local = Optional.of(partition
+                    .watches()
+                    .add(partition, feature, watcher, news -> home.put(() -> tell(news)), () -> home.put(this::left)));
         } else {
             next();
         }
@@ -99,17 +91,11 @@ final class WatchRun<S> implements Watch {
         } else if (!hasEnded) {
             turn = relayed.isEmpty() ? RelaySessions.Turn.first() : turn.next();
             var task = new NextNews<>(feature, origin.orElseThrow(), turn);
-            relayed =
-                    Optional.of(
-                            questions
-                                    .relay()
-                                    .get()
-                                    .of(
-                                            partition,
-                                            task,
-                                            news -> news.ifPresentOrElse(this::tell, this::later),
-                                            why -> later())
-                                    .startAt(relayed.map(RelayRun::node).orElse("")));
+            relayed = Optional.of(questions
+                    .relay()
+                    .get()
+                    .of(partition, task, news -> news.ifPresentOrElse(this::tell, this::later), why -> later())
+                    .startAt(relayed.map(RelayRun::node).orElse("")));
         }
     }
 

@@ -46,19 +46,15 @@ public final class DeskRun implements OpenDesk {
         this.routes = routes;
         this.loop = ContextInternal.current().unwrap();
         Signals<?> signals = feature.signals().orElseThrow();
-        this.lines =
-                new DeskLines(
-                        partitions,
-                        1,
-                        (partition, batch) -> routes.toView(feature, partition, address, batch),
-                        out -> signals.desk(partitions, out));
-        loop.owner()
-                .setPeriodic(
-                        TURN_MILLIS,
-                        turn -> {
-                            attempt(() -> lines.turn(nowNanos()));
-                            wake();
-                        });
+        this.lines = new DeskLines(
+                partitions,
+                1,
+                (partition, batch) -> routes.toView(feature, partition, address, batch),
+                out -> signals.desk(partitions, out));
+        loop.owner().setPeriodic(TURN_MILLIS, turn -> {
+            attempt(() -> lines.turn(nowNanos()));
+            wake();
+        });
     }
 
     /** Whether this desk serves the feature {@code other} on the calling event loop. */
@@ -89,13 +85,11 @@ public final class DeskRun implements OpenDesk {
         int bytes = batch.signals().length + BATCH_BYTES;
         if (waitingBytes.get() < WAITING_BYTES_MAX) {
             waitingBytes.addAndGet(bytes);
-            loop.nettyEventLoop()
-                    .execute(
-                            () -> {
-                                waitingBytes.addAndGet(-bytes);
-                                attempt(() -> lines.take(partition, batch, nowNanos()));
-                                wake();
-                            });
+            loop.nettyEventLoop().execute(() -> {
+                waitingBytes.addAndGet(-bytes);
+                attempt(() -> lines.take(partition, batch, nowNanos()));
+                wake();
+            });
         } else {
             LiveMeters.LOST.increment();
         }
@@ -135,9 +129,7 @@ public final class DeskRun implements OpenDesk {
 
     /** The event loop reads its sockets before a scheduled task, even if the delay is 0. */
     private void schedule(Runnable task, long delayNanos) {
-        var unused =
-                loop.nettyEventLoop()
-                        .schedule(() -> loop.dispatch(task), delayNanos, TimeUnit.NANOSECONDS);
+        var unused = loop.nettyEventLoop().schedule(() -> loop.dispatch(task), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private static void attempt(Runnable part) {

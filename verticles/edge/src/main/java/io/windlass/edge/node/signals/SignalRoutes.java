@@ -56,9 +56,7 @@ public final class SignalRoutes {
      * @param partitions returns a feature's partitions in order; empty until its group exists
      */
     public SignalRoutes(
-            Network network,
-            List<Feature<?>> features,
-            Function<Feature<?>, List<PartitionVerticle>> partitions) {
+            Network network, List<Feature<?>> features, Function<Feature<?>, List<PartitionVerticle>> partitions) {
         this.network = network;
         this.features = List.copyOf(features);
         this.partitions = partitions;
@@ -74,10 +72,7 @@ public final class SignalRoutes {
      * exist.
      */
     public DeskRun desk(Feature<?> feature) {
-        return desks.stream()
-                .filter(desk -> desk.serves(feature))
-                .findFirst()
-                .orElseGet(() -> open(feature));
+        return desks.stream().filter(desk -> desk.serves(feature)).findFirst().orElseGet(() -> open(feature));
     }
 
     private synchronized DeskRun open(Feature<?> feature) {
@@ -124,10 +119,7 @@ public final class SignalRoutes {
             Source source = new Source(message);
             if (source.u8() == TO_DESK) {
                 int partition = source.u32();
-                deliver(
-                        partition,
-                        new DeskAddress(network.node(), source.u32(), source.u32()),
-                        read(source));
+                deliver(partition, new DeskAddress(network.node(), source.u32(), source.u32()), read(source));
             } else {
                 String name = source.text();
                 int partition = source.u32();
@@ -162,7 +154,6 @@ public final class SignalRoutes {
 
     private ViewRun<?> view(Feature<?> feature, int partition, PartitionVerticle replica) {
         return views.computeIfAbsent(
-                new Place(feature.name(), partition),
-                place -> new ViewRun<>(feature, partition, replica, this));
+                new Place(feature.name(), partition), place -> new ViewRun<>(feature, partition, replica, this));
     }
 }

@@ -63,15 +63,9 @@ final class ViewRun<S> {
 
     private Open begin(Partition partition) {
         Vertx vertx = Vertx.currentContext().owner();
-        ViewLines lines =
-                new ViewLines(
-                        feature.signals()
-                                .orElseThrow()
-                                .view(
-                                        partition.committed(feature),
-                                        index,
-                                        routes.partitions(feature)),
-                        (desk, batch) -> routes.toDesk(index, desk, batch));
+        ViewLines lines = new ViewLines(
+                feature.signals().orElseThrow().view(partition.committed(feature), index, routes.partitions(feature)),
+                (desk, batch) -> routes.toDesk(index, desk, batch));
         long timer = vertx.setPeriodic(TURN_MILLIS, turn -> turn());
         Open begun = new Open(partition, lines, vertx, timer);
         open = Optional.of(begun);
@@ -91,11 +85,10 @@ final class ViewRun<S> {
     }
 
     private void end() {
-        open.ifPresent(
-                here -> {
-                    here.vertx().cancelTimer(here.timer());
-                    here.lines().end();
-                });
+        open.ifPresent(here -> {
+            here.vertx().cancelTimer(here.timer());
+            here.lines().end();
+        });
         open = Optional.empty();
     }
 

@@ -27,8 +27,7 @@ class RelayDeskTest implements PeerCalls {
     private boolean isCut;
     private byte[] result;
 
-    private Optional<Runnable> start(
-            int partition, byte[] task, Consumer<Optional<byte[]>> onResult) {
+    private Optional<Runnable> start(int partition, byte[] task, Consumer<Optional<byte[]>> onResult) {
         running.add(onResult);
         return partition == 1 ? Optional.of(() -> hurries++) : Optional.empty();
     }
@@ -54,15 +53,10 @@ class RelayDeskTest implements PeerCalls {
     }
 
     private void call(int partition) {
-        new RelayCall(
-                        this,
-                        memory,
-                        "b",
-                        partition,
-                        (end, bytes) -> {
-                            ends.add(end);
-                            result = bytes;
-                        })
+        new RelayCall(this, memory, "b", partition, (end, bytes) -> {
+                    ends.add(end);
+                    result = bytes;
+                })
                 .start(new byte[1]);
     }
 

@@ -19,25 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlaintextCheckTest {
     @ParameterizedTest
-    @CsvSource({
-        "15030300020250, speaks TLS",
-        "485454502f312e31, does not speak the protocol of Kafka"
-    })
+    @CsvSource({"15030300020250, speaks TLS", "485454502f312e31, does not speak the protocol of Kafka"})
     void aServerOfAnotherProtocolGetsNoClient(String answer, String message) throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            String servers =
-                    "127.0.0.1:" + FreePort.next() + ", 127.0.0.1:" + server.getLocalPort();
-            CompletableFuture<KafkaException> refusal =
-                    CompletableFuture.supplyAsync(
-                            () ->
-                                    assertThrows(
-                                            KafkaException.class,
-                                            new KafkaSettings(servers, "t", Map.of())::producer));
+            String servers = "127.0.0.1:" + FreePort.next() + ", 127.0.0.1:" + server.getLocalPort();
+            CompletableFuture<KafkaException> refusal = CompletableFuture.supplyAsync(
+                    () -> assertThrows(KafkaException.class, new KafkaSettings(servers, "t", Map.of())::producer));
             try (Socket client = server.accept()) {
                 client.getOutputStream().write(HexFormat.of().parseHex(answer));
 
-                assertTrue(
-                        refusal.join().getMessage().contains(message), refusal.join()::getMessage);
+                assertTrue(refusal.join().getMessage().contains(message), refusal.join()::getMessage);
             }
         }
     }

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PushConnectionTest {
-    private static final String HANDSHAKE =
-            """
+    private static final String HANDSHAKE = """
             GET / HTTP/1.1
             Host: x
             Upgrade: websocket
@@ -37,17 +36,12 @@ class PushConnectionTest {
             Sec-WebSocket-Version: 13
             Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==
 
-            """
-                    .replace("\n", "\r\n");
+            """.replace("\n", "\r\n");
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
-    private final Connections connections =
-            new Connections(
-                    new OpenConnections(),
-                    settings.sizes(),
-                    settings.times(),
-                    new Callers(List.of(), () -> Quota.UNLIMITED));
+    private final Connections connections = new Connections(
+            new OpenConnections(), settings.sizes(), settings.times(), new Callers(List.of(), () -> Quota.UNLIMITED));
     private final AtomicInteger drains = new AtomicInteger();
     private final AtomicInteger closes = new AtomicInteger();
 
@@ -60,19 +54,13 @@ class PushConnectionTest {
     @ValueSource(ints = {0, 123, 124, 65_533, 65_534, 200_000})
     void aMessageArrivesWholeAtAClientThatTakesFramesOf64KiB(int length) {
         String head = "€".repeat(length / 3) + "x".repeat(length % 3);
-        HttpServer server =
-                sockets(
-                        socket ->
-                                socket.read(
-                                        100,
-                                        asked -> {
-                                            socket.send(head.getBytes(UTF_8), asked);
-                                            socket.flush();
-                                        }));
+        HttpServer server = sockets(socket -> socket.read(100, asked -> {
+            socket.send(head.getBytes(UTF_8), asked);
+            socket.flush();
+        }));
         CompletableFuture<String> received = new CompletableFuture<>();
         ClientWebSocket client = vertx.createWebSocketClient().webSocket();
-        client.textMessageHandler(received::complete)
-                .exceptionHandler(received::completeExceptionally);
+        client.textMessageHandler(received::complete).exceptionHandler(received::completeExceptionally);
 
         client.connect(server.actualPort(), "127.0.0.1", "/").await().writeTextMessage("ab");
 
@@ -82,16 +70,14 @@ class PushConnectionTest {
     @Test
     void aSocketIsFullUntilItsClientHasRead() throws IOException {
         CompletableFuture<Integer> sent = new CompletableFuture<>();
-        HttpServer server =
-                sockets(
-                        socket -> {
-                            int messages = 0;
-                            for (; !socket.isFull() && messages < 1_000_000; messages++) {
-                                socket.send(new byte[996]);
-                                socket.flush();
-                            }
-                            sent.complete(messages);
-                        });
+        HttpServer server = sockets(socket -> {
+            int messages = 0;
+            for (; !socket.isFull() && messages < 1_000_000; messages++) {
+                socket.send(new byte[996]);
+                socket.flush();
+            }
+            sent.complete(messages);
+        });
         try (RawClient client = new RawClient(server.actualPort())) {
             client.send(HANDSHAKE).readHead();
             assertTrue(sent.join() < 1_000_000, "the socket never became full");
@@ -106,14 +92,12 @@ class PushConnectionTest {
 
     @Test
     void anEventStreamEndsWithARetryDelayWhenTheServerStops() throws IOException {
-        HttpServer server =
-                listen(
-                        request -> {
-                            EventStream events = new EventStream(request);
-                            events.begin(drains::incrementAndGet, closes::incrementAndGet);
-                            events.send("{}".getBytes(UTF_8));
-                            events.flush();
-                        });
+        HttpServer server = listen(request -> {
+            EventStream events = new EventStream(request);
+            events.begin(drains::incrementAndGet, closes::incrementAndGet);
+            events.send("{}".getBytes(UTF_8));
+            events.flush();
+        });
         try (RawClient client = new RawClient(server.actualPort())) {
             assertEquals("text/event-stream", client.get("/").readHead().header("content-type"));
             assertEquals("data: {}\n\n", client.readChunk());
@@ -127,18 +111,16 @@ class PushConnectionTest {
     }
 
     private HttpServer sockets(Consumer<TextSocket> onOpen) {
-        return listen(
-                request ->
-                        connections.upgrade(
-                                request,
-                                10_000,
-                                socket -> {
-                                    socket.begin(drains::incrementAndGet, closes::incrementAndGet);
-                                    onOpen.accept(socket);
-                                }));
+        return listen(request -> connections.upgrade(request, 10_000, socket -> {
+            socket.begin(drains::incrementAndGet, closes::incrementAndGet);
+            onOpen.accept(socket);
+        }));
     }
 
     private HttpServer listen(Handler<HttpServerRequest> handler) {
-        return vertx.createHttpServer().requestHandler(handler).listen(0, "127.0.0.1").await();
+        return vertx.createHttpServer()
+                .requestHandler(handler)
+                .listen(0, "127.0.0.1")
+                .await();
     }
 }

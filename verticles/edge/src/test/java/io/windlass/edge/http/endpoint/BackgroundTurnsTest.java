@@ -27,8 +27,10 @@ class BackgroundTurnsTest {
 
     @Test
     void aRequestIsReadWhileTasksKeepAddingTasks() throws Exception {
-        NetServer server =
-                vertx.createNetServer().connectHandler(this::serve).listen(0, "127.0.0.1").await();
+        NetServer server = vertx.createNetServer()
+                .connectHandler(this::serve)
+                .listen(0, "127.0.0.1")
+                .await();
 
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
             client.complete(socket);
@@ -41,11 +43,10 @@ class BackgroundTurnsTest {
     private void serve(NetSocket socket) {
         socket.handler(request -> tasksBeforeRead.complete(tasks));
         BackgroundTurns turns = new BackgroundTurns();
-        turns.add(
-                () -> {
-                    sendRequest();
-                    work(turns);
-                });
+        turns.add(() -> {
+            sendRequest();
+            work(turns);
+        });
     }
 
     private void work(BackgroundTurns turns) {

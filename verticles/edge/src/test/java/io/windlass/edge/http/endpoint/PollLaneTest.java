@@ -14,11 +14,10 @@ class PollLaneTest {
         List<Runnable> ends = new ArrayList<>();
 
         for (String name : List.of("a", "b", "c", "d")) {
-            lane.add(
-                    onEnd -> {
-                        started.add(name);
-                        ends.add(onEnd);
-                    });
+            lane.add(onEnd -> {
+                started.add(name);
+                ends.add(onEnd);
+            });
         }
         assertEquals(List.of("a", "b"), started);
 

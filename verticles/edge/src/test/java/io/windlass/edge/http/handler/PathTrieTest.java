@@ -28,21 +28,13 @@ class PathTrieTest {
     @Test
     void anIdMayHoldAColon() {
         assertFound("GET /v1/accounts/{id}", "GET", "/v1/accounts/family:alice", "family:alice");
-        assertFound(
-                "POST /v1/accounts/{id}/freeze",
-                "POST",
-                "/v1/accounts/family:alice/freeze",
-                "family:alice");
+        assertFound("POST /v1/accounts/{id}/freeze", "POST", "/v1/accounts/family:alice/freeze", "family:alice");
     }
 
     @Test
     void theLastVerbEndsTheId() {
         assertFound("POST /v1/accounts/{id}:reset", "POST", "/v1/accounts/alice:reset", "alice");
-        assertFound(
-                "POST /v1/accounts/{id}:reset",
-                "POST",
-                "/v1/accounts/family:reset:reset",
-                "family:reset");
+        assertFound("POST /v1/accounts/{id}:reset", "POST", "/v1/accounts/family:reset:reset", "family:reset");
     }
 
     @Test
@@ -87,38 +79,34 @@ class PathTrieTest {
     @Test
     void badEscapesAreTold() {
         for (String id : List.of("%", "%4", "%zz", "a%", "%ff", "%C3", "%ED%A0%80", "%c0%af")) {
-            assertInstanceOf(
-                    PathTrie.Match.BadEncoding.class, trie.find("GET", "/v1/accounts/" + id), id);
+            assertInstanceOf(PathTrie.Match.BadEncoding.class, trie.find("GET", "/v1/accounts/" + id), id);
         }
     }
 
     @Test
     void otherPathsAreAbsent() {
-        for (String path :
-                List.of(
-                        "",
-                        "*",
-                        "/v1",
-                        "/v1/accounts",
-                        "/v1/accounts/",
-                        "/v1/accounts/a/",
-                        "//",
-                        "/v1/accounts/a/thaw",
-                        "/v1//a",
-                        "/v1/accounts//freeze",
-                        "v1/accounts/a",
-                        "/x".repeat(5_000))) {
+        for (String path : List.of(
+                "",
+                "*",
+                "/v1",
+                "/v1/accounts",
+                "/v1/accounts/",
+                "/v1/accounts/a/",
+                "//",
+                "/v1/accounts/a/thaw",
+                "/v1//a",
+                "/v1/accounts//freeze",
+                "v1/accounts/a",
+                "/x".repeat(5_000))) {
             assertInstanceOf(PathTrie.Match.Absent.class, trie.find("GET", path), path);
         }
-        assertInstanceOf(
-                PathTrie.Match.Absent.class, trie.find("POST", "/v1/accounts/:reset/freeze/x"));
+        assertInstanceOf(PathTrie.Match.Absent.class, trie.find("POST", "/v1/accounts/:reset/freeze/x"));
     }
 
     @Test
     void theAllowedMethodsAreThoseOfEveryMatch() {
         assertEquals(
-                new PathTrie.Match.OtherMethod<>(Set.of("GET", "POST")),
-                trie.find("DELETE", "/v1/transfers/batch"));
+                new PathTrie.Match.OtherMethod<>(Set.of("GET", "POST")), trie.find("DELETE", "/v1/transfers/batch"));
     }
 
     @Test

@@ -14,16 +14,17 @@ class ResultSchemaTest {
     void aMemberThatMayBeNullSaysSo() {
         Result guest = Result.of(Member.of("name", Shapes.text("Ann")));
 
-        ObjectNode schema =
-                ResultSchema.of(
-                        Result.of(
-                                Member.of("state", Shapes.words(List.of("on", "off"))).orNull(),
-                                Member.of("guest", new Result.One(guest)).orNull()),
-                        "Room",
-                        new Schemas(Tree.object()));
+        ObjectNode schema = ResultSchema.of(
+                Result.of(
+                        Member.of("state", Shapes.words(List.of("on", "off"))).orNull(),
+                        Member.of("guest", new Result.One(guest)).orNull()),
+                "Room",
+                new Schemas(Tree.object()));
 
-        assertEquals("[\"string\",\"null\"]", schema.at("/properties/state/type").toString());
-        assertEquals("[\"on\",\"off\",null]", schema.at("/properties/state/enum").toString());
+        assertEquals(
+                "[\"string\",\"null\"]", schema.at("/properties/state/type").toString());
+        assertEquals(
+                "[\"on\",\"off\",null]", schema.at("/properties/state/enum").toString());
         assertEquals(
                 "[{\"$ref\":\"#/components/schemas/RoomGuest\"},{\"type\":\"null\"}]",
                 schema.at("/properties/guest/anyOf").toString());

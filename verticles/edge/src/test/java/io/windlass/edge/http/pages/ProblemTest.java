@@ -27,8 +27,7 @@ class ProblemTest {
 
     @Test
     void aRejectionCarriesItsOwnMembersLast() {
-        Rejected rejected =
-                new Rejected(CounterRejection.BELOW_ZERO, out -> out.number("available", 3));
+        Rejected rejected = new Rejected(CounterRejection.BELOW_ZERO, out -> out.number("available", 3));
         assertEquals(
                 "{\"type\":\"/problems/below-zero\",\"title\":\"A counter cannot fall below zero\","
                         + "\"status\":422,\"detail\":\"A counter cannot fall below zero\","
@@ -51,12 +50,8 @@ class ProblemTest {
                         + "\"outcome\":\"not-executed\",\"retry\":\"never\","
                         + "\"errors\":[{\"pointer\":\"/amount\",\"detail\":\"two digits\"}]}",
                 json(Problem.of(new Malformed("amount-scale", "amount", "two digits"))));
-        assertTrue(
-                json(Problem.of(RequestReader.unknownField("a/~b")))
-                        .contains("\"pointer\":\"/a~1~0b\""));
-        assertTrue(
-                json(Problem.of(new Malformed("malformed-json", "", "?")))
-                        .contains("\"pointer\":\"\""));
+        assertTrue(json(Problem.of(RequestReader.unknownField("a/~b"))).contains("\"pointer\":\"/a~1~0b\""));
+        assertTrue(json(Problem.of(new Malformed("malformed-json", "", "?"))).contains("\"pointer\":\"\""));
     }
 
     @ParameterizedTest
@@ -82,8 +77,7 @@ class ProblemTest {
         "INTERNAL_ERROR, internal-error, 500, not-executed, same-id",
         "FAILED, internal-error, 500, unknown, same-id"
     })
-    void notNowSaysWhatToDo(
-            Unavailable.Reason reason, String code, int status, String outcome, String retry) {
+    void notNowSaysWhatToDo(Unavailable.Reason reason, String code, int status, String outcome, String retry) {
         Problem problem = Problem.of(new Unavailable(reason, "wait"));
         assertEquals(
                 List.of(code, status, outcome, retry),
@@ -103,22 +97,21 @@ class ProblemTest {
 
     @Test
     void theCodesOfFieldsAndOfTheEdgeHavePages() {
-        for (String code :
-                List.of(
-                        "missing-transaction-id",
-                        "invalid-id",
-                        "invalid-field",
-                        "malformed-json",
-                        "malformed-url",
-                        "unknown-field",
-                        "repeated-parameter",
-                        "idempotency-header-conflict",
-                        "not-found",
-                        "method-not-allowed",
-                        "body-too-large",
-                        "unsupported-media-type",
-                        "internal-error",
-                        "overloaded")) {
+        for (String code : List.of(
+                "missing-transaction-id",
+                "invalid-id",
+                "invalid-field",
+                "malformed-json",
+                "malformed-url",
+                "unknown-field",
+                "repeated-parameter",
+                "idempotency-header-conflict",
+                "not-found",
+                "method-not-allowed",
+                "body-too-large",
+                "unsupported-media-type",
+                "internal-error",
+                "overloaded")) {
             assertEquals(code, pages.find(code).orElseThrow().code());
         }
         assertFalse(pages.find("no-such-code").isPresent());
@@ -126,21 +119,15 @@ class ProblemTest {
 
     @Test
     void onlyJsonInUtf8IsJson() {
-        for (String type :
-                List.of(
-                        "application/json",
-                        "Application/JSON",
-                        "application/json; charset=utf-8",
-                        "application/json;charset=\"UTF-8\"")) {
+        for (String type : List.of(
+                "application/json",
+                "Application/JSON",
+                "application/json; charset=utf-8",
+                "application/json;charset=\"UTF-8\"")) {
             assertTrue(MediaTypes.promises(type, "application/json"), type);
         }
-        for (String type :
-                List.of(
-                        "",
-                        "text/json",
-                        "application/jsonp",
-                        "application/x-ndjson",
-                        "application/json; charset=latin1")) {
+        for (String type : List.of(
+                "", "text/json", "application/jsonp", "application/x-ndjson", "application/json; charset=latin1")) {
             assertFalse(MediaTypes.promises(type, "application/json"), type);
         }
     }

@@ -67,18 +67,15 @@ class LoopLagTest {
         Vertx vertx = vertxWithLag(1);
         Timer lag = registry.get("windlass.loop.lag").timer();
         Promise<Void> measured = Promise.promise();
-        vertx.runOnContext(
-                nothing -> {
-                    long count = lag.count();
-                    spin();
-                    vertx.setPeriodic(
-                            1,
-                            timer -> {
-                                if (lag.count() > count) {
-                                    measured.tryComplete();
-                                }
-                            });
-                });
+        vertx.runOnContext(nothing -> {
+            long count = lag.count();
+            spin();
+            vertx.setPeriodic(1, timer -> {
+                if (lag.count() > count) {
+                    measured.tryComplete();
+                }
+            });
+        });
         measured.future().await();
         vertx.close().await();
         return lag;
@@ -93,8 +90,7 @@ class LoopLagTest {
 
     private Vertx vertxWithLag(int loops) {
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops));
-        vertx.deployVerticle(
-                        () -> new LoopLag(registry), new DeploymentOptions().setInstances(loops))
+        vertx.deployVerticle(() -> new LoopLag(registry), new DeploymentOptions().setInstances(loops))
                 .await();
         return vertx;
     }

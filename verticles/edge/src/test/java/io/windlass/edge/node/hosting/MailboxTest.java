@@ -16,21 +16,19 @@ class MailboxTest {
     private final List<String> received = new ArrayList<>();
 
     /** A loop that runs when it is told to. */
-    private final Loop loop =
-            new Loop() {
-                @Override
-                public void execute(Runnable task) {
-                    tasks.add(task);
-                }
+    private final Loop loop = new Loop() {
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+        }
 
-                @Override
-                public void schedule(Runnable task, long delayNanos) {
-                    throw new AssertionError("a mailbox has no timer");
-                }
-            };
+        @Override
+        public void schedule(Runnable task, long delayNanos) {
+            throw new AssertionError("a mailbox has no timer");
+        }
+    };
 
-    private final Mailbox<String> mailbox =
-            new Mailbox<>(loop, 10, String::length, received::add, () -> {});
+    private final Mailbox<String> mailbox = new Mailbox<>(loop, 10, String::length, received::add, () -> {});
 
     @Test
     void aMessageIsRefusedWhileTooManyBytesWait() {
@@ -58,18 +56,17 @@ class MailboxTest {
     void anExceptionOverOneMessageKeepsNoOtherFromComing() {
         // given a receiver that throws at some messages
         List<String> good = new ArrayList<>();
-        Mailbox<String> faulty =
-                new Mailbox<>(
-                        loop,
-                        10,
-                        String::length,
-                        message -> {
-                            if (message.startsWith("bad")) {
-                                throw new IllegalStateException(message);
-                            }
-                            good.add(message);
-                        },
-                        () -> {});
+        Mailbox<String> faulty = new Mailbox<>(
+                loop,
+                10,
+                String::length,
+                message -> {
+                    if (message.startsWith("bad")) {
+                        throw new IllegalStateException(message);
+                    }
+                    good.add(message);
+                },
+                () -> {});
         // when
         assertTrue(faulty.offer("bad one"));
         assertTrue(faulty.offer("good one"));

@@ -30,11 +30,10 @@ class PinningTest {
     void threadMayRunOnItsProcessorOnly() {
         CompletableFuture<String> allowed = new CompletableFuture<>();
         CompletableFuture<Optional<Integer>> bound = new CompletableFuture<>();
-        new Thread(
-                        () -> {
-                            bound.complete(Pinning.on().bind());
-                            allowed.complete(allowedHere());
-                        })
+        new Thread(() -> {
+                    bound.complete(Pinning.on().bind());
+                    allowed.complete(allowedHere());
+                })
                 .start();
         assertTrue(bound.join().isPresent());
         assertEquals(Integer.toString(bound.join().get()), allowed.join());

@@ -15,18 +15,17 @@ class RunLoopTest {
     private final List<String> done = new ArrayList<>();
 
     /** A loop that runs when it is told to. */
-    private final Loop below =
-            new Loop() {
-                @Override
-                public void execute(Runnable task) {
-                    tasks.add(task);
-                }
+    private final Loop below = new Loop() {
+        @Override
+        public void execute(Runnable task) {
+            tasks.add(task);
+        }
 
-                @Override
-                public void schedule(Runnable task, long delayNanos) {
-                    timers.add(task);
-                }
-            };
+        @Override
+        public void schedule(Runnable task, long delayNanos) {
+            timers.add(task);
+        }
+    };
 
     private final RunLoop loop = new RunLoop(below, bug -> done.add("bug: " + bug.getMessage()));
 

@@ -43,8 +43,7 @@ class AddressPolicyTest {
 
     @Test
     void aNetworkIsAnAddressWithAtMostItsBits() {
-        for (String text :
-                List.of("example.org", "10.0.0.0/33", "10.0.0/8", "10.0.0.256", "::1/129")) {
+        for (String text : List.of("example.org", "10.0.0.0/33", "10.0.0/8", "10.0.0.256", "::1/129")) {
             assertEquals(Optional.empty(), Network.read(text), text);
         }
     }

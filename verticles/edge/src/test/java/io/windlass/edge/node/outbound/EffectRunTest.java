@@ -29,15 +29,12 @@ class EffectRunTest {
     private final FakePartition partition = new FakePartition();
     private final List<Consumer<CallResult>> calls = new ArrayList<>();
     private boolean isOutsideSilent;
-    private final EffectRun<Set<Integer>> run =
-            new EffectRun<>(
-                    partition,
-                    (call, onResult) -> {
-                        calls.add(onResult);
-                        if (!isOutsideSilent) {
-                            onResult.accept(OK);
-                        }
-                    });
+    private final EffectRun<Set<Integer>> run = new EffectRun<>(partition, (call, onResult) -> {
+        calls.add(onResult);
+        if (!isOutsideSilent) {
+            onResult.accept(OK);
+        }
+    });
 
     /** Removes a request from the due ones. */
     private record NoteSent(int request) implements Command<Set<Integer>> {

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Calls a server of its own on the loopback address. */
 class HttpCallsTest {
     private static final int TENANT = 2;
-    private static final EgressSettings USUAL =
-            EgressSettings.of(new AddressPolicy(List.of(), false));
+    private static final EgressSettings USUAL = EgressSettings.of(new AddressPolicy(List.of(), false));
 
     private final List<HttpServerRequest> requests = new CopyOnWriteArrayList<>();
     private final Vertx vertx = Vertx.vertx();
@@ -61,26 +60,24 @@ class HttpCallsTest {
     private void serve(HttpServerRequest request) {
         requests.add(request);
         arrived.complete(true);
-        request.body()
-                .onSuccess(
-                        body -> {
-                            heard.add(request.method() + " " + request.path() + " " + body);
-                            switch (request.path()) {
-                                case "/moved" ->
-                                        request.response()
-                                                .setStatusCode(302)
-                                                .putHeader("Location", url + "/elsewhere")
-                                                .end();
-                                case "/busy" ->
-                                        request.response()
-                                                .setStatusCode(429)
-                                                .putHeader("Retry-After", "3600")
-                                                .end();
-                                case "/long" -> request.response().end("x".repeat(1_000_000));
-                                case "/hangup" -> request.connection().close();
-                                default -> request.response().end("{\"id\":\"a\",\"n\":7}");
-                            }
-                        });
+        request.body().onSuccess(body -> {
+            heard.add(request.method() + " " + request.path() + " " + body);
+            switch (request.path()) {
+                case "/moved" ->
+                    request.response()
+                            .setStatusCode(302)
+                            .putHeader("Location", url + "/elsewhere")
+                            .end();
+                case "/busy" ->
+                    request.response()
+                            .setStatusCode(429)
+                            .putHeader("Retry-After", "3600")
+                            .end();
+                case "/long" -> request.response().end("x".repeat(1_000_000));
+                case "/hangup" -> request.connection().close();
+                default -> request.response().end("{\"id\":\"a\",\"n\":7}");
+            }
+        });
     }
 
     @Test
@@ -103,10 +100,8 @@ class HttpCallsTest {
                 send(
                                 url + "/a",
                                 TENANT,
-                                EgressSettings.of(
-                                        new AddressPolicy(
-                                                List.of(Network.read("127.0.0.0/8").orElseThrow()),
-                                                false)))
+                                EgressSettings.of(new AddressPolicy(
+                                        List.of(Network.read("127.0.0.0/8").orElseThrow()), false)))
                         .status());
     }
 
@@ -115,15 +110,13 @@ class HttpCallsTest {
         CompletableFuture<Boolean> isOnLoop = new CompletableFuture<>();
         Vertx node = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         Context loop = node.getOrCreateContext();
-        loop.runOnContext(
-                nothing -> {
-                    new HttpCalls(node, USUAL)
-                            .send(
-                                    new HttpCall("POST", url + "/a", Map.of(), "", 0),
-                                    result ->
-                                            isOnLoop.complete(loop.equals(Vertx.currentContext())));
-                    arrived.join();
-                });
+        loop.runOnContext(nothing -> {
+            new HttpCalls(node, USUAL)
+                    .send(
+                            new HttpCall("POST", url + "/a", Map.of(), "", 0),
+                            result -> isOnLoop.complete(loop.equals(Vertx.currentContext())));
+            arrived.join();
+        });
 
         assertTrue(isOnLoop.get(10, TimeUnit.SECONDS));
         await(node.close());
@@ -182,20 +175,16 @@ class HttpCallsTest {
     @Test
     void theNextAddressOfANameIsTriedWhenOneRefuses() throws Exception {
         Egress egress = new Egress(vertx, USUAL, new HttpClientOptions(), new PoolOptions());
-        RequestOptions options =
-                new RequestOptions()
-                        .setHost("my_shop")
-                        .setPort(HttpUrl.read(url).orElseThrow().port());
-        List<InetAddress> addresses =
-                Stream.of("127.0.0.77", "127.0.0.1")
-                        .map(text -> Network.read(text).orElseThrow().start())
-                        .toList();
+        RequestOptions options = new RequestOptions()
+                .setHost("my_shop")
+                .setPort(HttpUrl.read(url).orElseThrow().port());
+        List<InetAddress> addresses = Stream.of("127.0.0.77", "127.0.0.1")
+                .map(text -> Network.read(text).orElseThrow().start())
+                .toList();
 
-        int status =
-                await(
-                        egress.connect(options, addresses)
-                                .compose(HttpClientRequest::send)
-                                .map(HttpClientResponse::statusCode));
+        int status = await(egress.connect(options, addresses)
+                .compose(HttpClientRequest::send)
+                .map(HttpClientResponse::statusCode));
 
         assertEquals(200, status);
         assertEquals("my_shop", requests.get(0).authority().host());
@@ -205,16 +194,14 @@ class HttpCallsTest {
     void aProxyGetsTheRequestWithItsLoginUnlessTheHostIsDirect() throws Exception {
         Optional<HttpUrl> proxy = HttpUrl.read(url.replace("://", "://bob:word@"));
         String closed = "http://127.0.0.1:" + FreePort.next() + "/a";
-        EgressSettings all =
-                new EgressSettings(USUAL.policy(), proxy, List.of(), Optional.empty(), "Windlass");
+        EgressSettings all = new EgressSettings(USUAL.policy(), proxy, List.of(), Optional.empty(), "Windlass");
 
         assertEquals(200, send(closed, 0, all).status());
         assertEquals(closed, requests.get(0).uri());
         assertEquals("Basic Ym9iOndvcmQ=", requests.get(0).getHeader("Proxy-Authorization"));
         assertTrue(send(closed, TENANT, all).trouble().contains("not a public IP address"));
         EgressSettings direct =
-                new EgressSettings(
-                        USUAL.policy(), proxy, List.of("127.0.0.1"), Optional.empty(), "Windlass");
+                new EgressSettings(USUAL.policy(), proxy, List.of("127.0.0.1"), Optional.empty(), "Windlass");
         assertEquals(CallResult.NONE, send(closed, 0, direct).status());
         assertEquals(1, requests.size());
     }
@@ -227,8 +214,7 @@ class HttpCallsTest {
         send(
                 "http://localhost:9/a",
                 TENANT,
-                new EgressSettings(
-                        policy, HttpUrl.read(url), List.of(), Optional.empty(), "Windlass"));
+                new EgressSettings(policy, HttpUrl.read(url), List.of(), Optional.empty(), "Windlass"));
 
         assertEquals("http://127.0.0.1:9/a", requests.get(0).uri());
     }
@@ -240,9 +226,7 @@ class HttpCallsTest {
     private CallResult send(String to, int tenant, EgressSettings settings) throws Exception {
         CompletableFuture<CallResult> result = new CompletableFuture<>();
         new HttpCalls(vertx, settings)
-                .send(
-                        new HttpCall("POST", to, Map.of("X-A", "b"), "body", tenant),
-                        result::complete);
+                .send(new HttpCall("POST", to, Map.of("X-A", "b"), "body", tenant), result::complete);
         return result.get(10, TimeUnit.SECONDS);
     }
 }

@@ -36,17 +36,13 @@ class HttpExchangesTest {
     private final List<String> paths = new CopyOnWriteArrayList<>();
     private final AddressPolicy policy =
             new AddressPolicy(List.of(Network.read("127.0.0.1").orElseThrow()), false);
-    private final HttpExchanges exchanges =
-            new HttpExchanges(
-                    vertx,
-                    new Egress(
-                            vertx,
-                            EgressSettings.of(policy),
-                            new HttpClientOptions(),
-                            new PoolOptions()));
+    private final HttpExchanges exchanges = new HttpExchanges(
+            vertx, new Egress(vertx, EgressSettings.of(policy), new HttpClientOptions(), new PoolOptions()));
     private final String url = "http://" + listen("127.0.0.1", new HttpServerOptions());
     private final String other = "http://" + listen("127.0.0.2", new HttpServerOptions());
-    @TempDir private Path directory;
+
+    @TempDir
+    private Path directory;
 
     @AfterEach
     void stop() {
@@ -75,31 +71,19 @@ class HttpExchangesTest {
                     .putHeader("Location", request.getParam("to", request.path()))
                     .end("moved");
         } else if (request.path().equals("/token")) {
-            boolean isRight =
-                    body.equals("client_id=me&client_secret=a%26b&grant_type=client_credentials");
-            request.response()
-                    .setStatusCode(isRight ? 200 : 401)
-                    .end("{\"access_token\":\"t1\",\"expires_in\":600}");
+            boolean isRight = body.equals("client_id=me&client_secret=a%26b&grant_type=client_credentials");
+            request.response().setStatusCode(isRight ? 200 : 401).end("{\"access_token\":\"t1\",\"expires_in\":600}");
         } else {
-            request.response()
-                    .end(
-                            request.method()
-                                    + " "
-                                    + body
-                                    + " "
-                                    + login
-                                    + " "
-                                    + request.getHeader("X-Key"));
+            request.response().end(request.method() + " " + body + " " + login + " " + request.getHeader("X-Key"));
         }
     }
 
     private String send(int tenant, String to, HttpOptions options) {
         HttpCall call = new HttpCall("POST", to, Map.of(), "body", tenant).with(options);
-        return await(
-                exchanges
-                        .send(call, 60_000, response -> ResponseBody.read(response, 1_000))
-                        .map(Object::toString)
-                        .otherwise(Throwable::getMessage));
+        return await(exchanges
+                .send(call, 60_000, response -> ResponseBody.read(response, 1_000))
+                .map(Object::toString)
+                .otherwise(Throwable::getMessage));
     }
 
     private static HttpOptions with(HttpOptions.Login login) {
@@ -130,8 +114,7 @@ class HttpExchangesTest {
     @Test
     void aFileIsReadForEachRequestAndOnlyForTenantZero() throws Exception {
         Path file = Files.writeString(directory.resolve("token"), "one\n");
-        HttpOptions options =
-                with(new HttpOptions.Credentials("Bearer", new Secret("", file.toString())));
+        HttpOptions options = with(new HttpOptions.Credentials("Bearer", new Secret("", file.toString())));
 
         assertEquals("POST body Bearer one k", send(0, url, options));
         Files.writeString(file, "two");
@@ -141,14 +124,8 @@ class HttpExchangesTest {
 
     @Test
     void aTokenIsAskedForInBothStylesAndKept() {
-        HttpOptions options =
-                with(
-                        new HttpOptions.ClientGrant(
-                                url + "/token",
-                                Secret.of("me"),
-                                Secret.of("a&b"),
-                                Map.of(),
-                                Tls.USUAL));
+        HttpOptions options = with(
+                new HttpOptions.ClientGrant(url + "/token", Secret.of("me"), Secret.of("a&b"), Map.of(), Tls.USUAL));
 
         assertEquals("POST body Bearer t1 k", send(TENANT, url + "/a", options));
         assertEquals("POST body Bearer t1 k", send(TENANT, url + "/a", options));
@@ -160,15 +137,13 @@ class HttpExchangesTest {
         TestCertificate.make(directory, "exporter.test").write(Instant.EPOCH);
         Secret pem = new Secret("", directory.resolve("cert.pem").toString());
         Secret key = Secret.of(Files.readString(directory.resolve("key.pem")));
-        HttpServerOptions server =
-                new HttpServerOptions()
-                        .setSsl(true)
-                        .setClientAuth(ClientAuth.REQUIRED)
-                        .setTrustOptions(new PemTrustOptions().addCertPath(pem.file()))
-                        .setKeyCertOptions(
-                                new PemKeyCertOptions()
-                                        .setCertPath(pem.file())
-                                        .setKeyPath(directory.resolve("key.pem").toString()));
+        HttpServerOptions server = new HttpServerOptions()
+                .setSsl(true)
+                .setClientAuth(ClientAuth.REQUIRED)
+                .setTrustOptions(new PemTrustOptions().addCertPath(pem.file()))
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .setCertPath(pem.file())
+                        .setKeyPath(directory.resolve("key.pem").toString()));
         String secure = "https://" + listen("127.0.0.1", server);
         String heard = "POST body null null";
         Secret none = Secret.NONE;

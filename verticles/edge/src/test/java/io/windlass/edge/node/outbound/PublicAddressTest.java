@@ -37,8 +37,7 @@ class PublicAddressTest {
         "::ffff:10.1.2.3, false",
         "2001:db8::1, true",
     })
-    void onlyAddressesOfTheInternetArePublic(String address, boolean isPublic)
-            throws UnknownHostException {
+    void onlyAddressesOfTheInternetArePublic(String address, boolean isPublic) throws UnknownHostException {
         assertEquals(isPublic, PublicAddress.is(InetAddress.getByName(address)));
     }
 }

@@ -32,13 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SmtpExchangeTest {
-    private static final String LETTER =
-            "MAIL FROM:<node@example.org>\nRCPT TO:<ops@example.org>\nA: b\n\n.\n..c\n";
-    private static final Login TIM =
-            new Login("tim", Secret.of("pässword"), Secret.of("tanstaaftanstaaf"), "");
+    private static final String LETTER = "MAIL FROM:<node@example.org>\nRCPT TO:<ops@example.org>\nA: b\n\n.\n..c\n";
+    private static final Login TIM = new Login("tim", Secret.of("pässword"), Secret.of("tanstaaftanstaaf"), "");
     private static final Vertx VERTX = Vertx.vertx();
-    private static final HttpCalls CALLS =
-            new HttpCalls(VERTX, EgressSettings.of(new AddressPolicy(List.of(), false)));
+    private static final HttpCalls CALLS = new HttpCalls(VERTX, EgressSettings.of(new AddressPolicy(List.of(), false)));
 
     private static SSLContext ownCertificate;
     private static Secret pem;
@@ -77,21 +74,12 @@ class SmtpExchangeTest {
     private String send(Security security) {
         var server = new MailCall.Relay(host, relay.port(), security, tls, "node", login);
         CompletableFuture<CallResult> result = new CompletableFuture<>();
-        CALLS.send(
-                new MailCall(tenant, server, "node@example.org", to, "A: b\n\n.\n..c"),
-                result::complete);
+        CALLS.send(new MailCall(tenant, server, "node@example.org", to, "A: b\n\n.\n..c"), result::complete);
         return (result.join().status() + " " + result.join().trouble()).strip();
     }
 
     private void trust(Secret authority, String name, boolean isUnverified) {
-        tls =
-                new Tls(
-                        authority,
-                        Secret.NONE,
-                        Secret.NONE,
-                        name,
-                        isUnverified,
-                        Tls.USUAL.protocols());
+        tls = new Tls(authority, Secret.NONE, Secret.NONE, name, isUnverified, Tls.USUAL.protocols());
     }
 
     @Test
@@ -144,11 +132,9 @@ class SmtpExchangeTest {
         for (String mechanism : List.of("PLAIN", "LOGIN", "CRAM-MD5")) {
             relay.mechanism = mechanism;
             login = Login.NONE;
-            assertEquals(
-                    "0 the relay refuses the sender: 530 log in first", send(Security.STARTTLS));
+            assertEquals("0 the relay refuses the sender: 530 log in first", send(Security.STARTTLS));
             login = new Login("tim", Secret.of("guess"), Secret.of("guess"), "");
-            assertEquals(
-                    "0 the relay refuses the login: 535 wrong password", send(Security.STARTTLS));
+            assertEquals("0 the relay refuses the login: 535 wrong password", send(Security.STARTTLS));
             login = TIM;
             assertEquals("200", send(Security.STARTTLS));
         }
@@ -169,9 +155,7 @@ class SmtpExchangeTest {
     @Test
     void mailsOfAStormWaitForAConnection() throws IOException {
         try (ServerSocket busy = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            var server =
-                    new MailCall.Relay(
-                            "127.0.0.1", busy.getLocalPort(), Security.NONE, tls, "node", login);
+            var server = new MailCall.Relay("127.0.0.1", busy.getLocalPort(), Security.NONE, tls, "node", login);
             List<CallResult> results = new CopyOnWriteArrayList<>();
             for (int i = 0; i < 10; i++) {
                 CALLS.send(new MailCall(0, server, "node@example.org", to, ""), results::add);
@@ -195,9 +179,7 @@ class SmtpExchangeTest {
     @Test
     void aTenantReachesNeitherAPrivateRelayNorAFile() {
         tenant = 2;
-        assertEquals(
-                "0 localhost is not a public IP address, nor in outbound.networks",
-                send(Security.NONE));
+        assertEquals("0 localhost is not a public IP address, nor in outbound.networks", send(Security.NONE));
         login = new Login("tim", pem, Secret.NONE, "");
         assertEquals("0 only tenant 0 may name files of the host", send(Security.NONE));
 

@@ -73,9 +73,7 @@ final class StrictRelay implements AutoCloseable {
 
     private void use(Socket next) throws IOException {
         socket = next;
-        in =
-                new BufferedReader(
-                        new InputStreamReader(next.getInputStream(), StandardCharsets.US_ASCII));
+        in = new BufferedReader(new InputStreamReader(next.getInputStream(), StandardCharsets.US_ASCII));
         isGreeted = false;
         isKnown = false;
         letter.setLength(0);
@@ -134,10 +132,7 @@ final class StrictRelay implements AutoCloseable {
     }
 
     private String ask(String challenge) throws IOException {
-        say(
-                "334 "
-                        + Base64.getEncoder()
-                                .encodeToString(challenge.getBytes(StandardCharsets.UTF_8)));
+        say("334 " + Base64.getEncoder().encodeToString(challenge.getBytes(StandardCharsets.UTF_8)));
         return decoded(in.readLine());
     }
 

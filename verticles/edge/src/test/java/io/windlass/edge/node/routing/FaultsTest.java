@@ -38,7 +38,9 @@ class FaultsTest {
 
     private static final String GOOD = "{\"stage\":\"good\"}";
 
-    @TempDir private static Path files;
+    @TempDir
+    private static Path files;
+
     private static FaultyNode node;
 
     @BeforeAll
@@ -108,8 +110,7 @@ class FaultsTest {
     @Test
     void aPipelineOfRedisHasAnErrorInThePlaceOfEachFault() throws Exception {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.resp.port())) {
-            BufferedReader replies =
-                    new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
+            BufferedReader replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
             for (int i = 0; i < REPEATS; i++) {
                 String stage = i % 2 == 0 ? "read" : "write";
                 String commands = "TELL none\r\nTELL " + stage + "\r\nTELL none\r\nASK " + stage;
@@ -120,8 +121,7 @@ class FaultsTest {
                 assertFailed(replies);
                 assertEquals("+PONG", replies.readLine());
             }
-            socket.getOutputStream()
-                    .write("ASK none\r\nASK ask\r\nASK none\r\n".getBytes(US_ASCII));
+            socket.getOutputStream().write("ASK none\r\nASK ask\r\nASK none\r\n".getBytes(US_ASCII));
             assertEquals("$4 good", replies.readLine() + " " + replies.readLine());
             assertEquals("-ERR", replies.readLine().substring(0, 4));
             assertEquals("$4 good", replies.readLine() + " " + replies.readLine());

@@ -37,10 +37,7 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
     static final int ASK = 902;
 
     private static final Field<Stage> STAGE =
-            Field.body(
-                    "stage",
-                    FieldTypes.choice(List.of(Stage.values()), FaultyFeature::word),
-                    "none");
+            Field.body("stage", FieldTypes.choice(List.of(Stage.values()), FaultyFeature::word), "none");
     private static final Field<Stage> WATCHED = Field.query("stage", STAGE.type(), STAGE.example());
     private static final Result RESULT = Result.of(Result.Member.of(STAGE));
     private static final Route ROUTE = Route.of(0, "anything");
@@ -73,11 +70,10 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
     }
 
     private static Answer answer(Stage fault) {
-        Document document =
-                out -> {
-                    out.text("stage", "good");
-                    fault.reach(Stage.WRITE);
-                };
+        Document document = out -> {
+            out.text("stage", "good");
+            fault.reach(Stage.WRITE);
+        };
         return Answer.done(document);
     }
 
@@ -168,36 +164,19 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
     @Override
     public List<Endpoint<Nothing>> endpoints() {
         return List.of(
-                endpoint(
-                        TELL,
-                        "tell",
-                        new Verb.Submit<>(
-                                RESULT, request -> Read.good(intent(request.get(STAGE))))),
-                endpoint(
-                        ASK,
-                        "ask",
-                        new Verb.Ask<>(RESULT, request -> Read.good(inquiry(request.get(STAGE))))),
+                endpoint(TELL, "tell", new Verb.Submit<>(RESULT, request -> Read.good(intent(request.get(STAGE))))),
+                endpoint(ASK, "ask", new Verb.Ask<>(RESULT, request -> Read.good(inquiry(request.get(STAGE))))),
                 endpoint(
                         903,
                         "gather",
-                        new Verb.Ask<>(
-                                RESULT,
-                                request -> Read.good(new Gather(request.get(STAGE), false)))),
+                        new Verb.Ask<>(RESULT, request -> Read.good(new Gather(request.get(STAGE), false)))),
                 endpoint(
                         907,
                         "join",
-                        new Verb.Ask<>(
-                                RESULT,
-                                request -> Read.good(new Gather(request.get(STAGE), true)))),
+                        new Verb.Ask<>(RESULT, request -> Read.good(new Gather(request.get(STAGE), true)))),
                 endpoint(
-                        904,
-                        "prepare",
-                        new Verb.Prepare<>(
-                                RESULT, request -> Read.good(prepared(request.get(STAGE))))),
-                endpoint(
-                        905,
-                        "survey",
-                        new Verb.Scan<>(RESULT, request -> new Look(request.get(STAGE)))),
+                        904, "prepare", new Verb.Prepare<>(RESULT, request -> Read.good(prepared(request.get(STAGE))))),
+                endpoint(905, "survey", new Verb.Scan<>(RESULT, request -> new Look(request.get(STAGE)))),
                 new Endpoint<>(
                         906,
                         Endpoint.Method.GET,
@@ -206,22 +185,18 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
                         "watch",
                         List.of(WATCHED),
                         Optional.empty(),
-                        new Verb.Watch<>(
-                                List.of(RESULT), request -> watching(request.get(WATCHED)))));
+                        new Verb.Watch<>(List.of(RESULT), request -> watching(request.get(WATCHED)))));
     }
 
     /** Sends one message to each watcher. */
     private static Read<Verb.Watching<Nothing>> watching(Stage fault) {
         List<Document> news = new ArrayList<>(List.of(out -> out.text("stage", "good")));
-        return Read.good(
-                new Verb.Watching<>(
-                        inquiry(Stage.NONE),
-                        committed -> {
-                            fault.reach(Stage.WATCH);
-                            List<Document> told = List.copyOf(news);
-                            news.clear();
-                            return told;
-                        }));
+        return Read.good(new Verb.Watching<>(inquiry(Stage.NONE), committed -> {
+            fault.reach(Stage.WATCH);
+            List<Document> told = List.copyOf(news);
+            news.clear();
+            return told;
+        }));
     }
 
     /** The command that throws somewhere. */
@@ -230,12 +205,10 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
     }
 
     private static Verb.Preparation<Nothing> prepared(Stage fault) {
-        return new Verb.Preparation<>(
-                inquiry(fault),
-                () -> {
-                    fault.reach(Stage.PREPARE);
-                    return intent(fault);
-                });
+        return new Verb.Preparation<>(inquiry(fault), () -> {
+            fault.reach(Stage.PREPARE);
+            return intent(fault);
+        });
     }
 
     private static Endpoint<Nothing> endpoint(int number, String path, Verb<Nothing> verb) {
@@ -294,9 +267,7 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
 
     @Override
     public List<MessageType<Command<Nothing>>> commands() {
-        return List.of(
-                new MessageType<>(
-                        1, 1, 1, "Tell", source -> new Tell(Stage.valueOf(source.text()))));
+        return List.of(new MessageType<>(1, 1, 1, "Tell", source -> new Tell(Stage.valueOf(source.text()))));
     }
 
     @Override

@@ -82,84 +82,64 @@ final class FaultyNode implements AutoCloseable {
         HostedGroups groups = new HostedGroups(vertx);
         groups.host("money", List.of(partition));
         IntFunction<Optional<PartitionVerticle>> find = any -> Optional.of(partition);
-        desk =
-                new ForwardDesk(
-                        forwarding,
-                        groups,
-                        find,
-                        new Relay(vertx, service, forwarding, new MemoryPool("replies", 0), find));
+        desk = new ForwardDesk(
+                forwarding, groups, find, new Relay(vertx, service, forwarding, new MemoryPool("replies", 0), find));
         ready.leads.await();
         service.open();
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         HttpSettings settings = HttpSettings.of("127.0.0.1", 0);
         OpenConnections all = new OpenConnections();
-        io.windlass.edge.access.Callers callers =
-                new io.windlass.edge.access.Callers(List.of(), () -> Quota.UNLIMITED);
-        SharedHttp shared =
-                SharedHttp.of(
-                        registry,
-                        callers,
-                        new MemoryPool("requests", settings.sizes().bodies()),
-                        all);
+        io.windlass.edge.access.Callers callers = new io.windlass.edge.access.Callers(List.of(), () -> Quota.UNLIMITED);
+        SharedHttp shared = SharedHttp.of(
+                registry, callers, new MemoryPool("requests", settings.sizes().bodies()), all);
         http = new HttpVerticle(settings, FEATURES, service, ready, shared);
         ReplyRoom replies = ReplyRoom.of(new MemoryPool("replies", 1 << 26));
-        binary =
-                new BinaryVerticle(
-                        new BinarySettings(
-                                settings.address(),
+        binary = new BinaryVerticle(
+                new BinarySettings(
+                        settings.address(),
+                        Optional.empty(),
+                        settings.sizes().body(),
+                        BinarySettings.CREDIT,
+                        settings.sizes().bounds(),
+                        new BinaryTimes(LONG, LONG, LONG)),
+                FEATURES,
+                service,
+                SharedBinary.of(registry, callers, all, shared.bodies(), replies));
+        resp = SharedResp.of(registry, callers, all, shared.bodies(), replies)
+                .server(
+                        new RespSettings(
+                                new Address("127.0.0.1", 0),
                                 Optional.empty(),
-                                settings.sizes().body(),
-                                BinarySettings.CREDIT,
-                                settings.sizes().bounds(),
-                                new BinaryTimes(LONG, LONG, LONG)),
+                                settings.sizes().bounds()),
                         FEATURES,
-                        service,
-                        SharedBinary.of(registry, callers, all, shared.bodies(), replies));
-        resp =
-                SharedResp.of(registry, callers, all, shared.bodies(), replies)
-                        .server(
-                                new RespSettings(
-                                        new Address("127.0.0.1", 0),
-                                        Optional.empty(),
-                                        settings.sizes().bounds()),
-                                FEATURES,
-                                service);
+                        service);
         vertx.deployVerticle(http).await();
         vertx.deployVerticle(binary).await();
         vertx.deployVerticle(resp).await();
     }
 
     private PartitionVerticle partition(PartitionObserver observer) {
-        LogSettings log =
-                new LogSettings("partitions/1", 1, SEGMENT_BYTES, SEGMENT_BYTES / 4, SEGMENT_BYTES);
+        LogSettings log = new LogSettings("partitions/1", 1, SEGMENT_BYTES, SEGMENT_BYTES / 4, SEGMENT_BYTES);
         Limits usual = Limits.DEFAULT;
-        Limits limits =
-                new Limits(
-                        COMMANDS_MAX,
-                        usual.frameEvents(),
-                        SEGMENT_BYTES / 16,
-                        usual.framesInFlight(),
-                        usual.waitNanos(),
-                        usual.state());
+        Limits limits = new Limits(
+                COMMANDS_MAX,
+                usual.frameEvents(),
+                SEGMENT_BYTES / 16,
+                usual.framesInFlight(),
+                usual.waitNanos(),
+                usual.state());
         LoopVerticle raft = new LoopVerticle(Pinning.off());
         LoopVerticle reader = new LoopVerticle(Pinning.off());
         vertx.deployVerticle(raft, LoopVerticle.oneThread("raft")).await();
         vertx.deployVerticle(reader, LoopVerticle.oneThread("reader")).await();
-        PartitionVerticle made =
-                new PartitionVerticle(
-                        NodeResources.real(
-                                disk,
-                                Pinning.off(),
-                                any -> ReplicaLink.NONE,
-                                Directory.NONE,
-                                none -> List.of()),
-                        raft,
-                        reader,
-                        reader,
-                        new PartitionSettings(
-                                "money", FEATURES, RaftSettings.alone("a", log, 1_000), limits),
-                        observer,
-                        RaftConsensus::new);
+        PartitionVerticle made = new PartitionVerticle(
+                NodeResources.real(disk, Pinning.off(), any -> ReplicaLink.NONE, Directory.NONE, none -> List.of()),
+                raft,
+                reader,
+                reader,
+                new PartitionSettings("money", FEATURES, RaftSettings.alone("a", log, 1_000), limits),
+                observer,
+                RaftConsensus::new);
         vertx.deployVerticle(made).await();
         return made;
     }
@@ -177,8 +157,7 @@ final class FaultyNode implements AutoCloseable {
     }
 
     /** Hears when the partition is led. */
-    private record Ready(CountDownLatch leads, AtomicLong failures)
-            implements PartitionObserver, NodeStatus {
+    private record Ready(CountDownLatch leads, AtomicLong failures) implements PartitionObserver, NodeStatus {
         @Override
         public void recovering(long index, long commitIndex) {}
 

@@ -37,17 +37,13 @@ class ReplyMailboxesTest {
             CompletableFuture<Thread> arrived = new CompletableFuture<>();
             CompletableFuture<Thread> loop = new CompletableFuture<>();
             Reply reply = Replies.unavailable(Reason.OVERLOADED, "full");
-            vertx.getOrCreateContext()
-                    .runOnContext(
-                            nothing -> {
-                                boolean[] told = new boolean[1];
-                                callers.home(any -> told[0] = true).accept(reply);
-                                atOnce.complete(told[0]);
-                                loop.complete(Thread.currentThread());
-                                way.complete(
-                                        callers.home(
-                                                any -> arrived.complete(Thread.currentThread())));
-                            });
+            vertx.getOrCreateContext().runOnContext(nothing -> {
+                boolean[] told = new boolean[1];
+                callers.home(any -> told[0] = true).accept(reply);
+                atOnce.complete(told[0]);
+                loop.complete(Thread.currentThread());
+                way.complete(callers.home(any -> arrived.complete(Thread.currentThread())));
+            });
             way.get(10, TimeUnit.SECONDS).accept(reply);
             assertTrue(atOnce.get(10, TimeUnit.SECONDS));
             assertSame(loop.get(10, TimeUnit.SECONDS), arrived.get(10, TimeUnit.SECONDS));

@@ -67,13 +67,8 @@ class WaitingBatchesTest {
     }
 
     private void add(String name, int commands, int bytes) {
-        batches.add(
-                new WaitingBatches.Batch(
-                        commands,
-                        bytes,
-                        home,
-                        () -> events.add("start " + name),
-                        () -> events.add("refuse " + name)));
+        batches.add(new WaitingBatches.Batch(
+                commands, bytes, home, () -> events.add("start " + name), () -> events.add("refuse " + name)));
     }
 
     /** Runs tasks at once, and timers when the test says so. */

@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param sequence the position of the deletion
  */
 public record DeletedUser(Id128 key, UserId id, long atNanos, long sequence) {
-    static final RecordTable<Id128, DeletedUser> ROWS =
-            RecordTable.of("deleted-users", Id128.class, DeletedUser.class);
+    static final RecordTable<Id128, DeletedUser> ROWS = RecordTable.of("deleted-users", Id128.class, DeletedUser.class);
 
     /** The committed tombstones of a partition. Used on its loop. */
     public interface Source {

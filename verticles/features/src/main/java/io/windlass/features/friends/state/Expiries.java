@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  * @param isCopy whether this partition leaves the timer to that of the first user
  */
 public record Expiries(Users users, @Tenant int tenant, Sides sides, boolean isCopy) {
-    static final RecordTable<Users, Expiries> ROWS =
-            RecordTable.of("friendship-expiries", Users.class, Expiries.class);
+    static final RecordTable<Users, Expiries> ROWS = RecordTable.of("friendship-expiries", Users.class, Expiries.class);
 
     /** The keys of the first and the second user. */
     public record Users(Id128 first, Id128 second) {

@@ -175,17 +175,8 @@ public final class FriendGraph implements Circles, RowFollower {
         Id128 friend = isFirst ? row.users().second() : row.users().first();
         ownEnds.compute(Key.of(user, friend), (key, old) -> nanos == Long.MAX_VALUE ? null : nanos);
         find(user, friend)
-                .ifPresent(
-                        old ->
-                                shown.get(user)
-                                        .put(
-                                                friend,
-                                                new Shown(
-                                                        user,
-                                                        friend,
-                                                        old.precision(),
-                                                        old.endNanos(),
-                                                        nanos)));
+                .ifPresent(old ->
+                        shown.get(user).put(friend, new Shown(user, friend, old.precision(), old.endNanos(), nanos)));
         listener.accept(user, friend);
     }
 

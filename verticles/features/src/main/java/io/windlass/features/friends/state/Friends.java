@@ -15,15 +15,14 @@ import java.util.Optional;
 
 /** The users of one partition and their friendships. */
 public final class Friends implements DeletedUser.Source {
-    public static final List<RowType<?>> TABLES =
-            List.of(
-                    UserProfile.ROWS,
-                    Friendship.ROWS,
-                    FriendCount.ROWS,
-                    Erasure.ROWS,
-                    Invitation.ROWS,
-                    Expiries.ROWS,
-                    DeletedUser.ROWS);
+    public static final List<RowType<?>> TABLES = List.of(
+            UserProfile.ROWS,
+            Friendship.ROWS,
+            FriendCount.ROWS,
+            Erasure.ROWS,
+            Invitation.ROWS,
+            Expiries.ROWS,
+            DeletedUser.ROWS);
 
     private final Records<UserId, UserProfile> users;
     private final Rows<Friendship> friendships;
@@ -64,7 +63,9 @@ public final class Friends implements DeletedUser.Source {
 
     /** Whether {@code user} has the maximum number of friends. */
     public boolean isFull(Id128 user) {
-        return counts.find(user).filter(known -> known.count() >= FriendCount.MAX).isPresent();
+        return counts.find(user)
+                .filter(known -> known.count() >= FriendCount.MAX)
+                .isPresent();
     }
 
     /** The committed friendships by user. */
@@ -75,7 +76,10 @@ public final class Friends implements DeletedUser.Source {
     /** Whether the first or the second user has not answered an invitation yet. */
     public boolean isInvited(Pair pair, boolean isFirst) {
         return invitations.count() > 0
-                && invitations.find(pair).filter(one -> one.isToFirst() == isFirst).isPresent();
+                && invitations
+                        .find(pair)
+                        .filter(one -> one.isToFirst() == isFirst)
+                        .isPresent();
     }
 
     public void invite(Invitation invitation) {
@@ -120,9 +124,7 @@ public final class Friends implements DeletedUser.Source {
     public Expiries.Sides sides(Pair pair) {
         return expiries.count() == 0
                 ? Expiries.Sides.NONE
-                : expiries.find(Expiries.Users.of(pair))
-                        .map(Expiries::sides)
-                        .orElse(Expiries.Sides.NONE);
+                : expiries.find(Expiries.Users.of(pair)).map(Expiries::sides).orElse(Expiries.Sides.NONE);
     }
 
     /** Replaces the expiries of a friendship. */
@@ -154,10 +156,7 @@ public final class Friends implements DeletedUser.Source {
             count(friendship.first(), isNow ? 1 : -1);
             count(friendship.second(), isNow ? 1 : -1);
         }
-        friendships.put(
-                friendship.pair() == 0
-                        ? friendship.withPair(texts.add(pair.toBytes()))
-                        : friendship);
+        friendships.put(friendship.pair() == 0 ? friendship.withPair(texts.add(pair.toBytes())) : friendship);
     }
 
     private void count(Id128 user, int more) {
@@ -195,13 +194,8 @@ public final class Friends implements DeletedUser.Source {
                 .find(Key.of(shown.user(), shown.friend()))
                 .or(() -> friendships.find(Key.of(shown.friend(), shown.user())))
                 .map(this::pair)
-                .map(
-                        pair ->
-                                new UserId(
-                                        pair.tenant(),
-                                        pair.firstKey().equals(shown.user())
-                                                ? pair.first()
-                                                : pair.second()));
+                .map(pair ->
+                        new UserId(pair.tenant(), pair.firstKey().equals(shown.user()) ? pair.first() : pair.second()));
     }
 
     /** Returns the id of the friend of an edge of the {@link #graph}. */
@@ -209,11 +203,9 @@ public final class Friends implements DeletedUser.Source {
         return friendships
                 .find(Key.of(shown.user(), shown.friend()))
                 .map(row -> pair(row).second())
-                .or(
-                        () ->
-                                friendships
-                                        .find(Key.of(shown.friend(), shown.user()))
-                                        .map(row -> pair(row).first()))
+                .or(() -> friendships
+                        .find(Key.of(shown.friend(), shown.user()))
+                        .map(row -> pair(row).first()))
                 .orElseThrow();
     }
 

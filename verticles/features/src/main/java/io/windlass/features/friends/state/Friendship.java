@@ -102,22 +102,17 @@ public record Friendship(
 
     /** Whether {@code other} has the same precisions and expiry. */
     public boolean isLike(Friendship other) {
-        return firstShown == other.firstShown
-                && secondShown == other.secondShown
-                && endNanos == other.endNanos;
+        return firstShown == other.firstShown && secondShown == other.secondShown && endNanos == other.endNanos;
     }
 
     /** Whether {@code other} is the same friendship and differs only in bookkeeping. */
     public boolean isSeenLike(Friendship other) {
-        return key().equals(other.key())
-                && isLike(other)
-                && state.isFriendship() == other.state.isFriendship();
+        return key().equals(other.key()) && isLike(other) && state.isFriendship() == other.state.isFriendship();
     }
 
     /** Returns a copy that ended at {@code nowNanos}. */
     public Friendship ended(State newState, long nowNanos) {
-        return new Friendship(
-                first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair);
+        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, nowNanos, pair);
     }
 
     /** Returns a copy, decided at {@code nowNanos}, in which one user is hidden. */
@@ -135,14 +130,12 @@ public record Friendship(
 
     /** Returns a copy with {@code reference} pointing to the stored ids. */
     public Friendship withPair(long reference) {
-        return new Friendship(
-                first, second, firstShown, secondShown, state, endNanos, decidedNanos, reference);
+        return new Friendship(first, second, firstShown, secondShown, state, endNanos, decidedNanos, reference);
     }
 
     /** Returns a copy in {@code newState}. */
     public Friendship with(State newState) {
-        return new Friendship(
-                first, second, firstShown, secondShown, newState, endNanos, decidedNanos, pair);
+        return new Friendship(first, second, firstShown, secondShown, newState, endNanos, decidedNanos, pair);
     }
 
     private static final class Layout implements RowType<Friendship> {
@@ -153,13 +146,11 @@ public record Friendship(
 
         @Override
         public void charge(Cut cut, BiConsumer<Integer, Long> tenantBytes) {
-            cut.forEach(
-                    this,
-                    row -> {
-                        byte[] ids = cut.bytes(row.pair);
-                        long bytes = (long) words() * Long.BYTES + INDEX_BYTES + ids.length;
-                        tenantBytes.accept(Pair.read(ids).tenant(), bytes);
-                    });
+            cut.forEach(this, row -> {
+                byte[] ids = cut.bytes(row.pair);
+                long bytes = (long) words() * Long.BYTES + INDEX_BYTES + ids.length;
+                tenantBytes.accept(Pair.read(ids).tenant(), bytes);
+            });
         }
 
         @Override
@@ -178,8 +169,7 @@ public record Friendship(
             words[at + 1] = row.first.low();
             words[at + 2] = row.second.high();
             words[at + 3] = row.second.low();
-            words[at + 4] =
-                    row.firstShown.code() | row.secondShown.code() << 8 | row.state.code() << 16;
+            words[at + 4] = row.firstShown.code() | row.secondShown.code() << 8 | row.state.code() << 16;
             words[at + 5] = row.endNanos;
             words[at + 6] = row.decidedNanos;
             words[at + 7] = row.pair;

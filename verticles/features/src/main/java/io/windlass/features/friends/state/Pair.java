@@ -19,9 +19,7 @@ public record Pair(@Tenant int tenant, String first, String second) {
 
     /** Creates a pair from two ids in either order. */
     public static Pair of(int tenant, String one, String other) {
-        return one.compareTo(other) < 0
-                ? new Pair(tenant, one, other)
-                : new Pair(tenant, other, one);
+        return one.compareTo(other) < 0 ? new Pair(tenant, one, other) : new Pair(tenant, other, one);
     }
 
     public Id128 firstKey() {

@@ -11,8 +11,7 @@ import io.windlass.base.wire.Id128;
  * @param endNanos the expiry, in nanoseconds since 1970; {@link Long#MAX_VALUE} for never
  * @param ownEndNanos the user's own expiry, where that is earlier
  */
-public record Shown(
-        Id128 user, Id128 friend, Precision precision, long endNanos, long ownEndNanos) {
+public record Shown(Id128 user, Id128 friend, Precision precision, long endNanos, long ownEndNanos) {
     /** The time until which the user is shown. */
     public long untilNanos() {
         return Math.min(endNanos, ownEndNanos);

@@ -15,10 +15,8 @@ public record Sighting(String user, Coordinates place, long timeNanos) {
     /** The number of coarse cells from pole to pole, as in a 5-character geohash. */
     private static final int CELLS = 1 << 12;
 
-    private static final long HALF_MERIDIAN =
-            (long) Coordinates.LATITUDE_MAX * Coordinates.UNITS_PER_DEGREE;
-    private static final long HALF_CIRCLE =
-            (long) Coordinates.LONGITUDE_MAX * Coordinates.UNITS_PER_DEGREE;
+    private static final long HALF_MERIDIAN = (long) Coordinates.LATITUDE_MAX * Coordinates.UNITS_PER_DEGREE;
+    private static final long HALF_CIRCLE = (long) Coordinates.LONGITUDE_MAX * Coordinates.UNITS_PER_DEGREE;
 
     /** Returns a copy snapped to the centre of its 4.9 km cell. */
     public Sighting coarse() {

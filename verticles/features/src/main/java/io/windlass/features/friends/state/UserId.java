@@ -10,7 +10,9 @@ import io.windlass.kernel.record.Tenant;
 /** Identifies a user. */
 public record UserId(
         @Tenant int tenant,
-        @PartitionKey @Property(value = "The user.", example = "u1") String userId) {
+
+        @PartitionKey @Property(value = "The user.", example = "u1")
+        String userId) {
     /** The hash that identifies the user in friendships and signals. */
     public Id128 key() {
         return Hashes.ofTenantText(tenant, userId);

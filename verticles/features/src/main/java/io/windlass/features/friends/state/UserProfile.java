@@ -15,8 +15,7 @@ import java.util.TreeMap;
  * @param name the display name
  * @param metadata application-defined strings, sorted by name
  */
-public record UserProfile(UserId id, Optional<String> name, List<Text> metadata)
-        implements Document {
+public record UserProfile(UserId id, Optional<String> name, List<Text> metadata) implements Document {
     public static final RecordTable<UserId, UserProfile> ROWS =
             RecordTable.of("users", UserId.class, UserProfile.class);
 

@@ -25,45 +25,55 @@ import java.util.Optional;
 /** Asks for the rooms that a hotel has for a stay. */
 record Availability(
         Hotel.Id id,
-        @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-        @Property(value = "The check-out date.", example = "2027-03-04") LocalDate to,
-        @Property(
-                        value = "The guests per room.",
-                        example = "2",
-                        min = 1,
-                        max = 20,
-                        defaultValue = "1")
-                int guests)
+
+        @Property(value = "The first night.", example = "2027-03-01")
+        LocalDate from,
+
+        @Property(value = "The check-out date.", example = "2027-03-04")
+        LocalDate to,
+
+        @Property(value = "The guests per room.", example = "2", min = 1, max = 20, defaultValue = "1")
+        int guests)
         implements Question<Hotels> {
     private static final int TYPES_MAX = 200;
 
     /** The answer. */
     record Told(
             Hotel.Id id,
-            @Property(value = "The currency of its prices.", example = "USD") String currency,
+
+            @Property(value = "The currency of its prices.", example = "USD")
+            String currency,
+
             @Property("The room types that fit the guests.") List<Room> roomTypes)
             implements RecordDocument {}
 
     /** A type of room. */
     record Room(
-            @Property(value = "The type of room.", example = "double") String roomType,
-            @Property(value = "Rooms for the whole stay.", example = "20") int roomsLeft,
+            @Property(value = "The type of room.", example = "double")
+            String roomType,
+
+            @Property(value = "Rooms for the whole stay.", example = "20")
+            int roomsLeft,
+
             @Property(value = "The price of one room.", example = "450.00", type = AmountType.class)
-                    String total,
-            @Property(
-                            value = "The restriction that forbids this stay.",
-                            example = "min_stay",
-                            omitted = true)
-                    Optional<String> restricted,
+            String total,
+
+            @Property(value = "The restriction that forbids this stay.", example = "min_stay", omitted = true)
+            Optional<String> restricted,
+
             @Property("Each night.") List<Free> nights,
             Tax.Lines lines) {}
 
     /** A night. */
     record Free(
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
-            @Property(value = "Rooms for this night.", example = "20") int roomsLeft,
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
+            @Property(value = "Rooms for this night.", example = "20")
+            int roomsLeft,
+
             @Property(value = "The price of one room.", example = "150.00", type = AmountType.class)
-                    String rate) {}
+            String rate) {}
 
     @Override
     public Finding<Hotels> ask(Hotels committed, Moment now) {
@@ -75,11 +85,10 @@ record Availability(
         if (wrong.isPresent()) {
             return new Finding.Found<>(wrong.get());
         }
-        List<Room> rooms =
-                roomTypes(committed, hotel.get()).stream()
-                        .filter(type -> type.description().guests() >= guests)
-                        .map(type -> room(committed, hotel.get(), type))
-                        .toList();
+        List<Room> rooms = roomTypes(committed, hotel.get()).stream()
+                .filter(type -> type.description().guests() >= guests)
+                .map(type -> room(committed, hotel.get(), type))
+                .toList();
         return new Finding.Found<>(Answer.done(new Told(id, hotel.get().money().code(), rooms)));
     }
 
@@ -99,12 +108,7 @@ record Availability(
                 money.format(total),
                 selling.restriction().map(Selling.Rule::word),
                 selling.nights().stream()
-                        .map(
-                                night ->
-                                        new Free(
-                                                night.night().id().date(),
-                                                night.shown(),
-                                                money.format(night.price())))
+                        .map(night -> new Free(night.night().id().date(), night.shown(), money.format(night.price())))
                         .toList(),
                 Tax.lines(taxes, prices, 1, money));
     }

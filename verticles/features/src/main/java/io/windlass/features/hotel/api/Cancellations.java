@@ -34,32 +34,26 @@ final class Cancellations {
     private static final int REASON_MAX = 200;
     private static final Field<String> CANCELLED_ID =
             Field.path("reservation_id", FieldTypes.name(FieldType.INVALID_FIELD), "h1:1k9x");
-    private static final Field<String> REASON =
-            Field.optional("reason", FieldTypes.words(REASON_MAX), "ill");
+    private static final Field<String> REASON = Field.optional("reason", FieldTypes.words(REASON_MAX), "ill");
     private static final Field<String> DRY_RUN =
-            Field.optionalQuery(
-                    "dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
+            Field.optionalQuery("dry_run", FieldTypes.choice(List.of("true", "false"), word -> word), "true");
 
     private static final Field<String> BY =
-            Field.optional(
-                    "by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
+            Field.optional("by", FieldTypes.choice(List.of("guest", "hotel"), word -> word), "guest");
 
-    static final Endpoint<Hotels> ENDPOINT =
-            new Endpoint<>(
-                    624,
-                    Endpoint.Method.POST,
-                    ReservationEndpoints.PATH + "/cancel",
-                    new Access.Raised(
-                            WRITE,
-                            Endpoint.Scope.OPERATE,
-                            List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel"))),
-                    "Cancels and refunds a reservation",
-                    List.of(CANCELLED_ID, REASON, DRY_RUN, BY),
-                    Optional.empty(),
-                    new Verb.Prepare<>(
-                            RecordEndpoint.result(HotelDocuments.Cancellation.class),
-                            List.of(Answer.Success.DONE),
-                            Cancellations::cancel));
+    static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
+            624,
+            Endpoint.Method.POST,
+            ReservationEndpoints.PATH + "/cancel",
+            new Access.Raised(
+                    WRITE, Endpoint.Scope.OPERATE, List.of(new Access.Condition<>(BY, "hotel"::equals, "hotel"))),
+            "Cancels and refunds a reservation",
+            List.of(CANCELLED_ID, REASON, DRY_RUN, BY),
+            Optional.empty(),
+            new Verb.Prepare<>(
+                    RecordEndpoint.result(HotelDocuments.Cancellation.class),
+                    List.of(Answer.Success.DONE),
+                    Cancellations::cancel));
 
     private Cancellations() {}
 
@@ -70,17 +64,11 @@ final class Cancellations {
         boolean isDryRun = request.find(DRY_RUN).equals(Optional.of("true"));
         boolean isByHotel = request.find(BY).equals(Optional.of("hotel"));
         String reason = request.find(REASON).orElse("");
-        return Read.good(
-                new Verb.Preparation<>(
-                        new Verb.Inquiry<>(route, question),
-                        () ->
-                                new Verb.Intent<>(
-                                        route,
-                                        new CancelReservation(
-                                                id,
-                                                reason,
-                                                isDryRun,
-                                                isByHotel ? Terms.OF_HOTEL : question.terms))));
+        return Read.good(new Verb.Preparation<>(
+                new Verb.Inquiry<>(route, question),
+                () -> new Verb.Intent<>(
+                        route,
+                        new CancelReservation(id, reason, isDryRun, isByHotel ? Terms.OF_HOTEL : question.terms))));
     }
 
     /** Computes the refund deadlines in the hotel's time zone. */
@@ -100,23 +88,20 @@ final class Cancellations {
             }
             Hotel hotel = committed.hotels.find(id.hotelId()).orElseThrow();
             ZoneId zone = ZoneId.of(hotel.profile().timeZone());
-            terms =
-                    found.get().cancellation().stream()
-                            .sorted(
-                                    Comparator.comparingInt(Hotel.RefundStep::daysBefore)
-                                            .reversed())
-                            .map(step -> terms(found.get().stay(), step, zone))
-                            .toList();
+            terms = found.get().cancellation().stream()
+                    .sorted(Comparator.comparingInt(Hotel.RefundStep::daysBefore)
+                            .reversed())
+                    .map(step -> terms(found.get().stay(), step, zone))
+                    .toList();
             return new Finding.Found<>(Answer.done(out -> {}));
         }
 
         /** A step applies until the end of its last day. */
         private static Terms terms(Stay stay, Hotel.RefundStep step, ZoneId zone) {
-            long end =
-                    stay.checkIn()
-                            .minusDays(step.daysBefore() - 1L)
-                            .atStartOfDay(zone)
-                            .toEpochSecond();
+            long end = stay.checkIn()
+                    .minusDays(step.daysBefore() - 1L)
+                    .atStartOfDay(zone)
+                    .toEpochSecond();
             return new Terms(end * 1_000_000_000, step.refundPercent());
         }
     }

@@ -33,8 +33,9 @@ public final class CatalogueEndpoints {
     private static final String PRICING = HOTEL + "/pricing";
     private static final String TAXES = HOTEL + "/taxes";
 
-    public static final List<Endpoint<Hotels>> ALL =
-            Stream.concat(reading().stream(), writing().stream().map(CONDITIONS::guard)).toList();
+    public static final List<Endpoint<Hotels>> ALL = Stream.concat(
+                    reading().stream(), writing().stream().map(CONDITIONS::guard))
+            .toList();
 
     private CatalogueEndpoints() {}
 
@@ -42,37 +43,25 @@ public final class CatalogueEndpoints {
         return List.of(
                 ListHotels.endpoint(),
                 get(613, HOTEL + "/room-types", READ, "Lists the room types of a hotel")
-                        .asks(
-                                CatalogueQuestion.ListRoomTypes.class,
-                                CatalogueQuestion.RoomTypeList.class),
+                        .asks(CatalogueQuestion.ListRoomTypes.class, CatalogueQuestion.RoomTypeList.class),
                 get(614, TYPE, READ, "Reads a room type")
                         .asks(
                                 RoomType.Id.class,
                                 RoomType.Told.class,
-                                (id, request) ->
-                                        CatalogueQuestion.shown(
-                                                new CatalogueCommand.DeleteRoomType(id),
-                                                state -> state.missing(id))),
-                get(
-                                615,
-                                TYPE + "/inventory",
-                                READ,
-                                "Lists the rates, rooms and restrictions of nights")
-                        .asks(
-                                CatalogueQuestion.ListInventory.class,
-                                CatalogueQuestion.Inventory.class),
+                                (id, request) -> CatalogueQuestion.shown(
+                                        new CatalogueCommand.DeleteRoomType(id), state -> state.missing(id))),
+                get(615, TYPE + "/inventory", READ, "Lists the rates, rooms and restrictions of nights")
+                        .asks(CatalogueQuestion.ListInventory.class, CatalogueQuestion.Inventory.class),
                 get(616, PRICING, READ, "Reads the prices by occupancy")
                         .asks(
                                 Hotel.Id.class,
                                 OwnerEvent.Prices.class,
-                                (id, request) ->
-                                        ofHotel(new OwnerCommand.SetRoomPrices(id, List.of()))),
+                                (id, request) -> ofHotel(new OwnerCommand.SetRoomPrices(id, List.of()))),
                 get(617, TAXES, READ, "Reads the taxes and fees")
                         .asks(
                                 Hotel.Id.class,
                                 HotelTerms.Taxes.class,
-                                (id, request) ->
-                                        ofHotel(new CatalogueCommand.SetTaxes(id, List.of()))));
+                                (id, request) -> ofHotel(new CatalogueCommand.SetTaxes(id, List.of()))));
     }
 
     private static List<Endpoint<Hotels>> writing() {
@@ -84,15 +73,13 @@ public final class CatalogueEndpoints {
                                 Hotel.Id.class,
                                 HotelTerms.Taxes.class,
                                 (id, request) ->
-                                        Read.<Command<Hotels>>good(
-                                                new CatalogueCommand.SetTaxes(id, List.of()))),
+                                        Read.<Command<Hotels>>good(new CatalogueCommand.SetTaxes(id, List.of()))),
                 delete(620, PRICING, OPERATE, "Removes the prices by occupancy")
                         .submits(
                                 Hotel.Id.class,
                                 OwnerEvent.Prices.class,
                                 (id, request) ->
-                                        Read.<Command<Hotels>>good(
-                                                new OwnerCommand.SetRoomPrices(id, List.of()))),
+                                        Read.<Command<Hotels>>good(new OwnerCommand.SetRoomPrices(id, List.of()))),
                 delete(640, TYPE, OPERATE, "Deletes a room type; its reservations stay")
                         .submits(CatalogueCommand.DeleteRoomType.class, RoomType.Told.class),
                 delete(641, HOTEL, OPERATE, "Deletes a hotel; its reservations stay")

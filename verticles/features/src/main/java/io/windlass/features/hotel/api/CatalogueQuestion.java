@@ -32,24 +32,27 @@ sealed interface CatalogueQuestion extends Question<Hotels> {
     }
 
     /** Asks for a page of room types. */
-    record ListRoomTypes(Hotel.Id id, @Pages.Limit int limit, @Pages.Cursor Optional<String> cursor)
-            implements CatalogueQuestion {
+    record ListRoomTypes(
+            Hotel.Id id,
+            @Pages.Limit int limit,
+            @Pages.Cursor Optional<String> cursor) implements CatalogueQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             return Finding.found(
-                    committed.hotel(id).map(hotel -> page(committed, hotel)),
-                    HotelRejection.HOTEL_NOT_FOUND);
+                    committed.hotel(id).map(hotel -> page(committed, hotel)), HotelRejection.HOTEL_NOT_FOUND);
         }
 
         private RoomTypeList page(Hotels committed, Hotel hotel) {
             Function<RoomType, String> name = type -> type.id().roomType();
-            List<RoomType> all =
-                    Availability.roomTypes(committed, hotel).stream()
-                            .filter(type -> name.apply(type).compareTo(cursor.orElse("")) > 0)
-                            .sorted(Comparator.comparing(name))
-                            .toList();
+            List<RoomType> all = Availability.roomTypes(committed, hotel).stream()
+                    .filter(type -> name.apply(type).compareTo(cursor.orElse("")) > 0)
+                    .sorted(Comparator.comparing(name))
+                    .toList();
             return new RoomTypeList(
-                    all.stream().limit(limit).map(type -> type.told(hotel.money())).toList(),
+                    all.stream()
+                            .limit(limit)
+                            .map(type -> type.told(hotel.money()))
+                            .toList(),
                     Pages.next(all, limit, name));
         }
     }
@@ -57,17 +60,22 @@ sealed interface CatalogueQuestion extends Question<Hotels> {
     /** A page of room types. */
     record RoomTypeList(
             @Property("The room types, by id.") List<RoomType.Told> roomTypes,
-            @Pages.Next Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     /** Asks for the rates, rooms and restrictions of nights. */
     record ListInventory(
             RoomType.Id id,
-            @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-            @Property(value = "The day after the last night.", example = "2027-03-08") LocalDate to,
+
+            @Property(value = "The first night.", example = "2027-03-01")
+            LocalDate from,
+
+            @Property(value = "The day after the last night.", example = "2027-03-08")
+            LocalDate to,
+
             @Pages.Limit int limit,
+
             @Property(value = "The next_cursor of the previous page.", example = "2027-03-02")
-                    Optional<LocalDate> cursor)
+            Optional<LocalDate> cursor)
             implements CatalogueQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
@@ -82,43 +90,36 @@ sealed interface CatalogueQuestion extends Question<Hotels> {
             Hotel hotel = committed.hotel(id.hotel()).orElseThrow();
             LocalDate first = cursor.filter(from::isBefore).orElse(from);
             Optional<LocalDate> next = Optional.of(first.plusDays(limit)).filter(to::isAfter);
-            return new Finding.Found<>(
-                    Answer.done(
-                            new Inventory(
-                                    committed
-                                            .nights
-                                            .between(type.get().number(), first, next.orElse(to))
-                                            .stream()
-                                            .map(
-                                                    night ->
-                                                            InventoryNight.of(
-                                                                    new Offer(
-                                                                            hotel,
-                                                                            type.get(),
-                                                                            night)))
-                                            .toList(),
-                                    next.map(LocalDate::toString))));
+            return new Finding.Found<>(Answer.done(new Inventory(
+                    committed.nights.between(type.get().number(), first, next.orElse(to)).stream()
+                            .map(night -> InventoryNight.of(new Offer(hotel, type.get(), night)))
+                            .toList(),
+                    next.map(LocalDate::toString))));
         }
     }
 
     /** A page of nights. */
     record Inventory(
             @Property("Each night.") List<InventoryNight> nights,
-            @Pages.Next Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     /** The terms of a night. */
     record InventoryNight(
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
-            @Property(
-                            value = "The price before price steps and taxes.",
-                            example = "150.00",
-                            type = AmountType.class)
-                    String rate,
-            @Property(value = "The number of usable rooms.", example = "18") int rooms,
-            @Property(value = "The held or paid rooms.", example = "3") int taken,
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
+            @Property(value = "The price before price steps and taxes.", example = "150.00", type = AmountType.class)
+            String rate,
+
+            @Property(value = "The number of usable rooms.", example = "18")
+            int rooms,
+
+            @Property(value = "The held or paid rooms.", example = "3")
+            int taken,
+
             @Property(value = "The shortest stay that may start on this day.", example = "2")
-                    int minStay,
+            int minStay,
+
             @Property("Whether sales are stopped.") boolean stopSell,
             @Property("Whether arrivals are forbidden.") boolean closedToArrival,
             @Property("Whether departures are forbidden.") boolean closedToDeparture) {

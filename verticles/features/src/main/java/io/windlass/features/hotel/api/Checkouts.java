@@ -33,16 +33,16 @@ final class Checkouts {
     /** A request to pay a draft from an account or by card. */
     private record Paying(
             Reservation.Id id,
+
             @Property(value = "The wallet account that pays.", example = "alice")
-                    Optional<String> accountId,
+            Optional<String> accountId,
+
             @Property(
-                            value =
-                                    "The URL that the guest returns to after paying by card,"
-                                            + " instead of an account.",
-                            example = "https://hotel.example/thanks",
-                            max = PaymentSettings.URL_CHARS_MAX,
-                            pattern = PaymentSettings.URL_PATTERN)
-                    Optional<String> returnUrl) {}
+                    value = "The URL that the guest returns to after paying by card," + " instead of an account.",
+                    example = "https://hotel.example/thanks",
+                    max = PaymentSettings.URL_CHARS_MAX,
+                    pattern = PaymentSettings.URL_PATTERN)
+            Optional<String> returnUrl) {}
 
     static Endpoint<Hotels> endpoint(String path, PaymentSettings payments) {
         RecordRequest<Paying> form = RecordRequest.of(Paying.class, Endpoint.Method.POST, path);
@@ -60,39 +60,24 @@ final class Checkouts {
                         request -> pay(form.read(request), request, payments)));
     }
 
-    private static Read<Verb.Intent<Hotels>> pay(
-            Paying paying, Request request, PaymentSettings payments) {
+    private static Read<Verb.Intent<Hotels>> pay(Paying paying, Request request, PaymentSettings payments) {
         if (paying.accountId.isPresent() == paying.returnUrl.isPresent()) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
+            return Read.bad(FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
         }
         // A user's name is no proof of owning an account: it may be that of an external one.
         if (paying.accountId.isPresent() && request.principal().user().isPresent()) {
             return Read.bad(
-                    Malformed.FORBIDDEN,
-                    "account_id",
-                    "the token of an end user pays by card only: send return_url");
+                    Malformed.FORBIDDEN, "account_id", "the token of an end user pays by card only: send return_url");
         }
         Reservation.Id id = paying.id;
         return paying.accountId
-                .map(
-                        account ->
-                                intent(
-                                        id,
-                                        account,
-                                        place ->
-                                                fromWallet(
-                                                        new PayReservation(id, account, place),
-                                                        payments)))
-                .orElseGet(
-                        () -> {
-                            PaymentSettings.Ticket ticket = payments.ticket(request.tenant());
-                            String url = paying.returnUrl.orElseThrow();
-                            return intent(
-                                    id,
-                                    PaymentOrder.HOME,
-                                    place -> new PayOnline(id, url, ticket, place));
-                        });
+                .map(account ->
+                        intent(id, account, place -> fromWallet(new PayReservation(id, account, place), payments)))
+                .orElseGet(() -> {
+                    PaymentSettings.Ticket ticket = payments.ticket(request.tenant());
+                    String url = paying.returnUrl.orElseThrow();
+                    return intent(id, PaymentOrder.HOME, place -> new PayOnline(id, url, ticket, place));
+                });
     }
 
     private static Command<Hotels> fromWallet(PayReservation pay, PaymentSettings payments) {

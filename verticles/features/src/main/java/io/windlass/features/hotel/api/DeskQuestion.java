@@ -30,8 +30,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
     record ShowHotel(Hotel.Id id) implements DeskQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
-            return Finding.found(
-                    committed.hotel(id).map(Hotel::told), HotelRejection.HOTEL_NOT_FOUND);
+            return Finding.found(committed.hotel(id).map(Hotel::told), HotelRejection.HOTEL_NOT_FOUND);
         }
     }
 
@@ -48,20 +47,19 @@ sealed interface DeskQuestion extends Question<Hotels> {
     /** Asks for the reservations that include a night. */
     record ShowNight(
             Hotel.Id id,
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
+
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
+            @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "100")
+            int limit,
+
             @Property(
-                            value = "The page size.",
-                            example = "100",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "100")
-                    int limit,
-            @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "17",
-                            max = 18,
-                            pattern = "^[0-9]{1,18}$")
-                    Optional<String> cursor)
+                    value = "The next_cursor of the previous page.",
+                    example = "17",
+                    max = 18,
+                    pattern = "^[0-9]{1,18}$")
+            Optional<String> cursor)
             implements DeskQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
@@ -70,68 +68,57 @@ sealed interface DeskQuestion extends Question<Hotels> {
                 return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
             }
             long last = cursor.map(Long::parseLong).orElse(0L);
-            List<Guests> found =
-                    committed.stays.in(hotel.get().number(), date).stream()
-                            .filter(one -> one.number() > last && one.status() != Status.EXPIRED)
-                            .sorted(Comparator.comparingLong(Guests::number))
-                            .limit(limit + 1L)
-                            .toList();
+            List<Guests> found = committed.stays.in(hotel.get().number(), date).stream()
+                    .filter(one -> one.number() > last && one.status() != Status.EXPIRED)
+                    .sorted(Comparator.comparingLong(Guests::number))
+                    .limit(limit + 1L)
+                    .toList();
             List<Guests> page = found.subList(0, Math.min(limit, found.size()));
-            return new Finding.Found<>(
-                    Answer.done(
-                            new Page(
-                                    page.stream()
-                                            .map(one -> one.reservation().get())
-                                            .map(one -> Booking.of(one, committed))
-                                            .toList(),
-                                    found.size() > page.size()
-                                            ? Optional.of(
-                                                    Long.toString(
-                                                            page.get(page.size() - 1).number()))
-                                            : Optional.empty())));
+            return new Finding.Found<>(Answer.done(new Page(
+                    page.stream()
+                            .map(one -> one.reservation().get())
+                            .map(one -> Booking.of(one, committed))
+                            .toList(),
+                    found.size() > page.size()
+                            ? Optional.of(
+                                    Long.toString(page.get(page.size() - 1).number()))
+                            : Optional.empty())));
         }
     }
 
     /** A page of reservations. */
     record Page(
             @Property("The reservations, oldest first.") List<Booking> reservations,
+
             @Property(value = "The cursor of the next page.", example = "17")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** Asks for the arrivals of a day and the guests over capacity. */
     record ShowArrivals(
-            Hotel.Id id, @Property(value = "The day.", example = "2027-03-01") LocalDate date)
-            implements DeskQuestion {
+            Hotel.Id id,
+
+            @Property(value = "The day.", example = "2027-03-01")
+            LocalDate date) implements DeskQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
             Optional<Hotel> hotel = committed.hotels.find(id);
             if (hotel.isEmpty()) {
                 return new Finding.Found<>(Answer.rejected(HotelRejection.HOTEL_NOT_FOUND));
             }
-            List<Guests> inHouse =
-                    committed.stays.in(hotel.get().number(), date).stream()
-                            .filter(one -> one.status().isPaid() && one.status().holdsRooms())
-                            .toList();
-            List<Reservation> arriving =
-                    inHouse.stream()
-                            .filter(one -> one.checkIn().equals(date))
-                            .map(one -> one.reservation().get())
-                            .toList();
+            List<Guests> inHouse = committed.stays.in(hotel.get().number(), date).stream()
+                    .filter(one -> one.status().isPaid() && one.status().holdsRooms())
+                    .toList();
+            List<Reservation> arriving = inHouse.stream()
+                    .filter(one -> one.checkIn().equals(date))
+                    .map(one -> one.reservation().get())
+                    .toList();
 
-            return new Finding.Found<>(
-                    Answer.done(
-                            new Day(
-                                    arriving.stream()
-                                            .map(one -> Arrival.of(one, committed))
-                                            .toList(),
-                                    tooMany(
-                                                    committed,
-                                                    excess(committed, hotel.get(), inHouse),
-                                                    arriving)
-                                            .stream()
-                                            .map(one -> Arrival.of(one, committed))
-                                            .toList())));
+            return new Finding.Found<>(Answer.done(new Day(
+                    arriving.stream().map(one -> Arrival.of(one, committed)).toList(),
+                    tooMany(committed, excess(committed, hotel.get(), inHouse), arriving).stream()
+                            .map(one -> Arrival.of(one, committed))
+                            .toList())));
         }
 
         /** The rooms that are missing, by the number of the type of room. */
@@ -140,12 +127,12 @@ sealed interface DeskQuestion extends Question<Hotels> {
             for (Guests one : inHouse) {
                 if (!excess.containsKey(one.roomType())) {
                     String name = one.reservation().get().stay().roomType();
-                    RoomType type =
-                            committed
-                                    .roomTypes
-                                    .find(new RoomType.Id(id.tenant(), id.hotelId(), name))
-                                    .orElseThrow();
-                    excess.put(one.roomType(), -committed.offer(hotel, type, date).rooms());
+                    RoomType type = committed
+                            .roomTypes
+                            .find(new RoomType.Id(id.tenant(), id.hotelId(), name))
+                            .orElseThrow();
+                    excess.put(
+                            one.roomType(), -committed.offer(hotel, type, date).rooms());
                 }
                 excess.merge(one.roomType(), one.rooms(), Integer::sum);
             }
@@ -159,42 +146,48 @@ sealed interface DeskQuestion extends Question<Hotels> {
             arriving.stream()
                     .filter(one -> one.status() == Status.PAID)
                     .sorted(Comparator.comparingLong(committed::total))
-                    .forEach(
-                            one -> {
-                                int missing = excess.getOrDefault(one.roomType(), 0);
-                                if (missing > 0) {
-                                    moved.add(one);
-                                    excess.put(one.roomType(), missing - one.stay().rooms());
-                                }
-                            });
+                    .forEach(one -> {
+                        int missing = excess.getOrDefault(one.roomType(), 0);
+                        if (missing > 0) {
+                            moved.add(one);
+                            excess.put(one.roomType(), missing - one.stay().rooms());
+                        }
+                    });
             return moved;
         }
     }
 
     /** The arrivals of a day. */
     record Day(
-            @Property("The paid reservations that check in on this day.") List<Arrival> arrivals,
+            @Property("The paid reservations that check in on this day.")
+            List<Arrival> arrivals,
+
             @Property("The arrivals to move to another hotel, cheapest first.")
-                    List<Arrival> overCapacity)
+            List<Arrival> overCapacity)
             implements RecordDocument {}
 
     /** A guest's name and address. */
     record Person(
-            @Property(value = "The name.", example = "Ann Lee") String name,
-            @Property(
-                            value = "The email address; empty if unknown.",
-                            example = "ann@example.org",
-                            max = 256)
-                    String email) {}
+            @Property(value = "The name.", example = "Ann Lee")
+            String name,
+
+            @Property(value = "The email address; empty if unknown.", example = "ann@example.org", max = 256)
+            String email) {}
 
     /** An arriving reservation. */
     record Arrival(
             Reservation.Id id,
             @Property("The guest.") Person guest,
-            @Property(value = "The type of room.", example = "double") String roomType,
-            @Property(value = "The number of rooms.", example = "1") int rooms,
+
+            @Property(value = "The type of room.", example = "double")
+            String roomType,
+
+            @Property(value = "The number of rooms.", example = "1")
+            int rooms,
+
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
-                    String total,
+            String total,
+
             @Property("PAID or CHECKED_IN.") Status status) {
         static Arrival of(Reservation one, Hotels committed) {
             Stay stay = one.stay();

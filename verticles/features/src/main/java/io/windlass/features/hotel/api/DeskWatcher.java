@@ -31,31 +31,45 @@ public final class DeskWatcher implements Watcher<Hotels> {
     /** The last message about a reservation, and the number of its type of room. */
     private record Seen(News news, int roomType) {
         boolean isOf(Guests one) {
-            return news.status == one.status()
-                    && news.rooms == one.rooms()
-                    && roomType == one.roomType();
+            return news.status == one.status() && news.rooms == one.rooms() && roomType == one.roomType();
         }
     }
 
     /** A reservation that a change has moved to other nights. */
-    record Moved(@Property(value = "Always moved.", example = "moved") String op, Reservation.Id id)
-            implements RecordDocument {}
+    record Moved(
+            @Property(value = "Always moved.", example = "moved")
+            String op,
+
+            Reservation.Id id) implements RecordDocument {}
 
     /** The taken rooms of a night. */
     public record Sum(
-            @Property(value = "Always night.", example = "night") String op,
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
-            @Property(value = "The held or paid rooms.", example = "3") int rooms)
+            @Property(value = "Always night.", example = "night")
+            String op,
+
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
+            @Property(value = "The held or paid rooms.", example = "3")
+            int rooms)
             implements RecordDocument {}
 
     /** A reservation that is new or has another state. */
     public record News(
-            @Property(value = "Always reservation.", example = "reservation") String op,
+            @Property(value = "Always reservation.", example = "reservation")
+            String op,
+
             Reservation.Id id,
             @Property("The status.") Status status,
-            @Property(value = "The type of room.", example = "double") String roomType,
-            @Property(value = "The number of rooms.", example = "1") int rooms,
-            @Property(value = "The guest.", example = "Ann Lee") String name)
+
+            @Property(value = "The type of room.", example = "double")
+            String roomType,
+
+            @Property(value = "The number of rooms.", example = "1")
+            int rooms,
+
+            @Property(value = "The guest.", example = "Ann Lee")
+            String name)
             implements RecordDocument {}
 
     /** The first call returns all reservations and their total. */

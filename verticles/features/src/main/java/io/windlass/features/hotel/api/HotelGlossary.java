@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** Descriptions of the members of hotel requests and answers. */
 public final class HotelGlossary {
-    public static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    public static final Glossary GLOSSARY = Glossary.of("""
                     account_id: The wallet account that pays.
                     arrivals: The reservations that begin on that day.
                     by: Who cancels; the hotel refunds in full and needs the scope operate.

@@ -27,8 +27,9 @@ import java.util.TreeMap;
 
 /** Lists reservations at all hotels, by the end of their holds. Used once. */
 final class ListGuestReservations implements Verb.Gathering<Hotels> {
-    private static final Comparator<Place> NEWEST_FIRST =
-            Comparator.comparingLong(Place::nanos).thenComparing(Place::reservationId).reversed();
+    private static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::nanos)
+            .thenComparing(Place::reservationId)
+            .reversed();
 
     private final Asked asked;
     private final Map<Integer, List<Entry>> found = new TreeMap<>();
@@ -37,19 +38,21 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
     /** The request. */
     private record Asked(
             @Tenant int tenant,
-            @Property(
-                            value = "The guest's email address, in any case.",
-                            example = "ann@example.org")
-                    Optional<String> email,
+
+            @Property(value = "The guest's email address, in any case.", example = "ann@example.org")
+            Optional<String> email,
+
             @Property(value = "The account that has paid, instead of email.", example = "alice")
-                    Optional<String> accountId,
+            Optional<String> accountId,
+
             @Pages.Limit int limit,
+
             @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "1900000000000000000.h1:1k9x",
-                            max = 128,
-                            pattern = "^[1-8][0-9]{0,18}\\.[!-~]+$")
-                    Optional<String> cursor) {}
+                    value = "The next_cursor of the previous page.",
+                    example = "1900000000000000000.h1:1k9x",
+                    max = 128,
+                    pattern = "^[1-8][0-9]{0,18}\\.[!-~]+$")
+            Optional<String> cursor) {}
 
     /** The position of a reservation in the list. */
     private record Place(long nanos, String reservationId) {
@@ -75,32 +78,27 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
     private record Search(Asked asked) implements RowLookup<Hotels, Optional<List<Entry>>> {
         @Override
         public Optional<List<Entry>> read(Hotels committed, Moment now) {
-            GuestIndex index =
-                    asked.email.isPresent()
-                            ? committed.byEmail
-                            : asked.accountId.isPresent()
-                                    ? committed.byAccount
-                                    : committed.byTenant;
+            GuestIndex index = asked.email.isPresent()
+                    ? committed.byEmail
+                    : asked.accountId.isPresent() ? committed.byAccount : committed.byTenant;
             if (!index.catchUp()) {
                 return Optional.empty();
             }
-            String guest =
-                    asked.email
-                            .map(text -> text.toLowerCase(Locale.ROOT))
-                            .or(asked::accountId)
-                            .orElse(GuestIndex.ANYONE);
+            String guest = asked.email
+                    .map(text -> text.toLowerCase(Locale.ROOT))
+                    .or(asked::accountId)
+                    .orElse(GuestIndex.ANYONE);
             Place last = asked.cursor.map(Place::ofCursor).orElse(new Place(Long.MAX_VALUE, ""));
             int count = asked.limit + 1;
             List<Reservation> all = index.last(asked.tenant, guest, last.nanos, last.nanos, count);
             all.addAll(index.last(asked.tenant, guest, 0, last.nanos - 1, count));
             committed.archive().requireFetched();
-            return Optional.of(
-                    all.stream()
-                            .filter(one -> NEWEST_FIRST.compare(Place.of(one), last) > 0)
-                            .sorted(Comparator.comparing(Place::of, NEWEST_FIRST))
-                            .limit(count)
-                            .map(one -> new Entry(Place.of(one), Booking.of(one, committed)))
-                            .toList());
+            return Optional.of(all.stream()
+                    .filter(one -> NEWEST_FIRST.compare(Place.of(one), last) > 0)
+                    .sorted(Comparator.comparing(Place::of, NEWEST_FIRST))
+                    .limit(count)
+                    .map(one -> new Entry(Place.of(one), Booking.of(one, committed)))
+                    .toList());
         }
     }
 
@@ -118,9 +116,7 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
                 "Lists all reservations, or those of a guest",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Ask<>(
-                        RecordEndpoint.result(GuestReservations.class),
-                        request -> of(form.read(request))));
+                new Verb.Ask<>(RecordEndpoint.result(GuestReservations.class), request -> of(form.read(request))));
     }
 
     private static Read<ListGuestReservations> of(Asked asked) {
@@ -145,18 +141,12 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
         if (found.size() < partitions) {
             return Optional.empty();
         }
-        List<Entry> all =
-                found.values().stream()
-                        .flatMap(List::stream)
-                        .sorted(Comparator.comparing(Entry::place, NEWEST_FIRST))
-                        .toList();
-        return Optional.of(
-                Answer.done(
-                        new GuestReservations(
-                                all.stream().limit(asked.limit).map(Entry::booking).toList(),
-                                Pages.next(
-                                        all,
-                                        asked.limit,
-                                        one -> one.place.nanos + "." + one.place.reservationId))));
+        List<Entry> all = found.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Entry::place, NEWEST_FIRST))
+                .toList();
+        return Optional.of(Answer.done(new GuestReservations(
+                all.stream().limit(asked.limit).map(Entry::booking).toList(),
+                Pages.next(all, asked.limit, one -> one.place.nanos + "." + one.place.reservationId))));
     }
 }

@@ -21,20 +21,21 @@ import java.util.Optional;
 /** Lists the hotels of a tenant by id. They have no index, so a worker reads them. */
 record ListHotels(
         @Tenant int tenant,
-        @Property(value = "The start of the ids.", example = "h") Optional<String> prefix,
+
+        @Property(value = "The start of the ids.", example = "h")
+        Optional<String> prefix,
+
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
         implements Survey<List<Hotel.Told>> {
     /** A page of hotels. */
     record HotelList(
             @Property("The hotels, by id.") List<Hotel.Told> hotels,
-            @Pages.Next Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     static Endpoint<Hotels> endpoint() {
         String path = "/v1/hotels";
-        RecordRequest<ListHotels> form =
-                RecordRequest.of(ListHotels.class, Endpoint.Method.GET, path);
+        RecordRequest<ListHotels> form = RecordRequest.of(ListHotels.class, Endpoint.Method.GET, path);
         return new Endpoint<>(
                 612,
                 Endpoint.Method.GET,
@@ -49,14 +50,11 @@ record ListHotels(
     @Override
     public List<Hotel.Told> part(Cut cut, Moment moment) {
         return Pages.first(
-                all ->
-                        HotelTerms.forEachHotel(
-                                cut,
-                                hotel -> {
-                                    if (hotel.id().tenant() == tenant) {
-                                        all.accept(hotel.told());
-                                    }
-                                }),
+                all -> HotelTerms.forEachHotel(cut, hotel -> {
+                    if (hotel.id().tenant() == tenant) {
+                        all.accept(hotel.told());
+                    }
+                }),
                 ListHotels::id,
                 prefix,
                 cursor,
@@ -66,10 +64,7 @@ record ListHotels(
     @Override
     public Answer join(List<List<Hotel.Told>> parts) {
         List<Hotel.Told> all = Pages.joined(parts, ListHotels::id);
-        return Answer.done(
-                new HotelList(
-                        all.stream().limit(limit).toList(),
-                        Pages.next(all, limit, ListHotels::id)));
+        return Answer.done(new HotelList(all.stream().limit(limit).toList(), Pages.next(all, limit, ListHotels::id)));
     }
 
     private static String id(Hotel.Told one) {

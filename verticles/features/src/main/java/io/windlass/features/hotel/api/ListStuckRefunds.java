@@ -20,18 +20,17 @@ import java.util.stream.Stream;
 
 /** Lists the reservations of a tenant whose guest lacks a refund. Used once. */
 final class ListStuckRefunds implements Verb.Gathering<Hotels> {
-    static final Endpoint<Hotels> ENDPOINT =
-            new Endpoint<>(
-                    626,
-                    Endpoint.Method.GET,
-                    "/v1/reservations/stuck",
-                    Endpoint.Scope.READ,
-                    "Lists the reservations whose refund was refused",
-                    List.of(),
-                    Optional.empty(),
-                    new Verb.Ask<>(
-                            RecordEndpoint.result(StuckReservations.class),
-                            request -> Read.good(new ListStuckRefunds(request.tenant()))));
+    static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
+            626,
+            Endpoint.Method.GET,
+            "/v1/reservations/stuck",
+            Endpoint.Scope.READ,
+            "Lists the reservations whose refund was refused",
+            List.of(),
+            Optional.empty(),
+            new Verb.Ask<>(
+                    RecordEndpoint.result(StuckReservations.class),
+                    request -> Read.good(new ListStuckRefunds(request.tenant()))));
 
     private static final int COUNT_MAX = 1_000;
 
@@ -43,8 +42,8 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
     }
 
     /** The answer. */
-    record StuckReservations(@Property("Up to 1,000 reservations.") List<Booking> reservations)
-            implements RecordDocument {}
+    record StuckReservations(
+            @Property("Up to 1,000 reservations.") List<Booking> reservations) implements RecordDocument {}
 
     @Override
     public BoundLookup<Hotels> question(int index) {
@@ -54,11 +53,10 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
     private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
         @Override
         public List<Booking> read(Hotels committed, Moment now) {
-            Stream<Reservation> changed =
-                    committed
-                            .agenda
-                            .stuck(tenant, room)
-                            .map(id -> committed.reservations.find(id).orElseThrow());
+            Stream<Reservation> changed = committed
+                    .agenda
+                    .stuck(tenant, room)
+                    .map(id -> committed.reservations.find(id).orElseThrow());
             return Stream.concat(committed.refused.all(committed), changed)
                     .filter(one -> one.id().tenant() == tenant)
                     .limit(room)

@@ -53,8 +53,7 @@ public final class ReservationEndpoints {
                                 List.of(Success.CREATED),
                                 ReservationEndpoints::draft)),
                 Checkouts.endpoint(ALL_PATH, payments),
-                get(623, PATH, READ, "Reads a reservation")
-                        .asks(DeskQuestion.ShowReservation.class, Booking.class),
+                get(623, PATH, READ, "Reads a reservation").asks(DeskQuestion.ShowReservation.class, Booking.class),
                 ReservationWatcher.endpoint(PATH + "/live"),
                 Cancellations.ENDPOINT,
                 ListStuckRefunds.ENDPOINT,
@@ -72,12 +71,8 @@ public final class ReservationEndpoints {
     private static Read<Verb.Intent<Hotels>> draft(Request request) {
         MakeDraft draft = DRAFT.read(request);
         Route route = Route.of(request.tenant(), draft.stay().hotelId());
-        return Read.good(
-                request.find(KEY)
-                        .map(
-                                key ->
-                                        new Verb.Intent<>(
-                                                route, new MakeDraftOnce(CommandId.of(key), draft)))
-                        .orElseGet(() -> new Verb.Intent<>(route, draft)));
+        return Read.good(request.find(KEY)
+                .map(key -> new Verb.Intent<>(route, new MakeDraftOnce(CommandId.of(key), draft)))
+                .orElseGet(() -> new Verb.Intent<>(route, draft)));
     }
 }

@@ -29,7 +29,9 @@ final class ReservationWatcher implements Watcher<Hotels> {
 
     /** The message to the page. */
     record News(
-            @Property(value = "Always reservation.", example = "reservation") String op,
+            @Property(value = "Always reservation.", example = "reservation")
+            String op,
+
             Reservation.Id id,
             @Property("The status.") Reservation.Status status)
             implements RecordDocument {}
@@ -51,9 +53,7 @@ final class ReservationWatcher implements Watcher<Hotels> {
 
     private static Verb.Watching<Hotels> watching(Reservation.Id id) {
         return new Verb.Watching<>(
-                new Verb.Inquiry<>(
-                        Route.of(id.tenant(), id.reservationId()),
-                        new DeskQuestion.ShowReservation(id)),
+                new Verb.Inquiry<>(Route.of(id.tenant(), id.reservationId()), new DeskQuestion.ShowReservation(id)),
                 new ReservationWatcher(id));
     }
 
@@ -64,11 +64,7 @@ final class ReservationWatcher implements Watcher<Hotels> {
             // An archived reservation comes back into memory before it changes.
             return List.of();
         }
-        Optional<News> now =
-                committed
-                        .reservations
-                        .find(id)
-                        .map(one -> new News("reservation", id, one.status()));
+        Optional<News> now = committed.reservations.find(id).map(one -> new News("reservation", id, one.status()));
         committed.archive().requireFetched();
         boolean isNew = now.isPresent() && !told.equals(now);
         told = now.or(() -> told);

@@ -23,19 +23,27 @@ import java.util.Optional;
 record SimulatePrices(
         Hotel.Id id,
         @Property(value = "The steps to try.", max = 20) List<PriceStep> steps,
-        @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-        @Property(value = "The day after the last night.", example = "2027-03-04") LocalDate to)
+
+        @Property(value = "The first night.", example = "2027-03-01")
+        LocalDate from,
+
+        @Property(value = "The day after the last night.", example = "2027-03-04")
+        LocalDate to)
         implements Question<Hotels> {
     /** The answer. */
-    record Told(@Property("Each night, in each type of room.") List<Night> nights)
-            implements RecordDocument {}
+    record Told(
+            @Property("Each night, in each type of room.") List<Night> nights) implements RecordDocument {}
 
     /** A night. */
     record Night(
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
-            @Property(value = "The type of room.", example = "double") String roomType,
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
+            @Property(value = "The type of room.", example = "double")
+            String roomType,
+
             @Property(value = "The simulated rate.", example = "187.50", type = AmountType.class)
-                    String rate) {}
+            String rate) {}
 
     @Override
     public Finding<Hotels> ask(Hotels committed, Moment now) {
@@ -45,9 +53,7 @@ record SimulatePrices(
         }
         Optional<Malformed> wrong = Stay.wrong("to", from, to, Stay.NIGHTS_MAX);
         return new Finding.Found<>(
-                wrong.isPresent()
-                        ? wrong.get()
-                        : Answer.done(new Told(nights(committed, hotel.get()))));
+                wrong.isPresent() ? wrong.get() : Answer.done(new Told(nights(committed, hotel.get()))));
     }
 
     private List<Night> nights(Hotels committed, Hotel hotel) {
@@ -55,12 +61,10 @@ record SimulatePrices(
         List<RoomType> types = Availability.roomTypes(committed, hotel);
         return from.datesUntil(to)
                 .flatMap(date -> types.stream().map(type -> committed.offer(hotel, type, date)))
-                .map(
-                        offer ->
-                                new Night(
-                                        offer.night().id().date(),
-                                        offer.type().id().roomType(),
-                                        hotel.money().format(offer.price(sorted))))
+                .map(offer -> new Night(
+                        offer.night().id().date(),
+                        offer.type().id().roomType(),
+                        hotel.money().format(offer.price(sorted))))
                 .toList();
     }
 }

@@ -41,10 +41,9 @@ public final class StayEndpoints {
     /** A request to repeat refused refunds. */
     private record Repeating(
             Reservation.Id id,
-            @Property(
-                            value = "The account that gets what the wallet has refused.",
-                            example = "alice")
-                    Optional<String> accountId) {}
+
+            @Property(value = "The account that gets what the wallet has refused.", example = "alice")
+            Optional<String> accountId) {}
 
     /** A request to price a change. */
     private record Simulating(Reservation.Id id, Rebooking.Wish wish) {}
@@ -52,13 +51,13 @@ public final class StayEndpoints {
     /** The price of a change. */
     record Quote(
             Reservation.Id id,
-            @Property(
-                            value = "The price after the change.",
-                            example = "450.00",
-                            type = AmountType.class)
-                    String total,
+
+            @Property(value = "The price after the change.", example = "450.00", type = AmountType.class)
+            String total,
+
             @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
-                    String difference,
+            String difference,
+
             @Property("The price of each night.") List<HotelDocuments.NightRate> nights,
             Tax.Lines lines)
             implements RecordDocument {}
@@ -81,33 +80,17 @@ public final class StayEndpoints {
                                 RecordEndpoint.result(HotelDocuments.ChangedStay.class),
                                 successes,
                                 request ->
-                                        change(
-                                                CHANGE.read(request),
-                                                request.find(Preconditions.IF_MATCH),
-                                                payments))),
+                                        change(CHANGE.read(request), request.find(Preconditions.IF_MATCH), payments))),
                 RecordEndpoint.post(
-                                629,
-                                PATH + "/change/simulate",
-                                Endpoint.Scope.READ,
-                                "Previews the price of a change")
+                                629, PATH + "/change/simulate", Endpoint.Scope.READ, "Previews the price of a change")
                         .<Hotels, Simulating>asks(
                                 Simulating.class,
                                 Quote.class,
-                                (asked, request) ->
-                                        (committed, now) ->
-                                                new Finding.Found<>(
-                                                        quote(
-                                                                committed,
-                                                                asked,
-                                                                request.timeNanos()))),
+                                (asked, request) -> (committed, now) ->
+                                        new Finding.Found<>(quote(committed, asked, request.timeNanos()))),
                 attendance(630, "/check-in", "Checks the guest in", Reservation.Status.CHECKED_IN),
-                attendance(
-                        631, "/check-out", "Checks the guest out", Reservation.Status.CHECKED_OUT),
-                attendance(
-                        632,
-                        "/no-show",
-                        "Records that the guest has not come",
-                        Reservation.Status.NO_SHOW),
+                attendance(631, "/check-out", "Checks the guest out", Reservation.Status.CHECKED_OUT),
+                attendance(632, "/no-show", "Records that the guest has not come", Reservation.Status.NO_SHOW),
                 new Endpoint<>(
                         633,
                         Endpoint.Method.POST,
@@ -122,28 +105,23 @@ public final class StayEndpoints {
                                 request -> repeat(REFUND.read(request)))));
     }
 
-    private static Endpoint<Hotels> attendance(
-            int number, String action, String summary, Reservation.Status status) {
+    private static Endpoint<Hotels> attendance(int number, String action, String summary, Reservation.Status status) {
         return RecordEndpoint.post(number, PATH + action, Endpoint.Scope.WRITE, summary)
                 .submits(
                         Reservation.Id.class,
                         HotelDocuments.Attendance.class,
-                        (id, request) ->
-                                Read.<Command<Hotels>>good(
-                                        new StayCommand.NoteAttendance(id, status)));
+                        (id, request) -> Read.<Command<Hotels>>good(new StayCommand.NoteAttendance(id, status)));
     }
 
     private static Read<Verb.Intent<Hotels>> change(
             RequestedChange asked, Optional<String> tags, PaymentSettings payments) {
         Reservation.Id id = asked.reservation();
         if (asked.accountId().isPresent() && asked.returnUrl().isPresent()) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
+            return Read.bad(FieldType.INVALID_FIELD, "account_id", "send either account_id or return_url");
         }
-        PaymentSettings.Ticket ticket =
-                asked.returnUrl().isPresent()
-                        ? payments.ticket(id.tenant())
-                        : new PaymentSettings.Ticket("", "", false);
+        PaymentSettings.Ticket ticket = asked.returnUrl().isPresent()
+                ? payments.ticket(id.tenant())
+                : new PaymentSettings.Ticket("", "", false);
         return Checkouts.intent(
                 id,
                 asked.accountId().orElse(PaymentOrder.HOME),
@@ -154,11 +132,8 @@ public final class StayEndpoints {
         return Checkouts.intent(
                 asked.id,
                 asked.accountId.orElse(asked.id.reservationId()),
-                place ->
-                        new StayCommand.RepeatRefunds(
-                                asked.id,
-                                asked.accountId.map(
-                                        account -> new TransferOrder.Party(account, place))));
+                place -> new StayCommand.RepeatRefunds(
+                        asked.id, asked.accountId.map(account -> new TransferOrder.Party(account, place))));
     }
 
     private static Answer quote(Hotels committed, Simulating asked, long nowNanos) {
@@ -176,12 +151,11 @@ public final class StayEndpoints {
         int rooms = target.stay().rooms();
         long total = Tax.total(taxes, target.nights(), rooms);
         Denomination money = committed.money(asked.id);
-        return Answer.done(
-                new Quote(
-                        asked.id,
-                        money.format(total),
-                        money.format(total - committed.total(now.get())),
-                        HotelDocuments.rates(target.nights(), money),
-                        Tax.lines(taxes, target.nights(), rooms, money)));
+        return Answer.done(new Quote(
+                asked.id,
+                money.format(total),
+                money.format(total - committed.total(now.get())),
+                HotelDocuments.rates(target.nights(), money),
+                Tax.lines(taxes, target.nights(), rooms, money)));
     }
 }

@@ -15,8 +15,7 @@ import io.windlass.kernel.rule.Outcome;
 public sealed interface AftermathCommand extends HotelCommand {
     /** Receives later news of a card payment. */
     @Message(value = SettleOnline.NUMBER + PaymentOutcome.LATER, format = 3)
-    record SettleLater(Arrival arrival, PaymentOutcome outcome)
-            implements AftermathCommand, ChannelCommand<Hotels> {
+    record SettleLater(Arrival arrival, PaymentOutcome outcome) implements AftermathCommand, ChannelCommand<Hotels> {
 
         @Override
         public boolean isFreeing() {
@@ -34,15 +33,11 @@ public sealed interface AftermathCommand extends HotelCommand {
     record NoteRefusedRefund(Reservation.Id id) implements AftermathCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
-            boolean isNews =
-                    state.aftermath(id).refund() == Aftermath.RefundStatus.SUCCEEDED
-                            && state.reservations
-                                    .find(id)
-                                    .filter(
-                                            one ->
-                                                    one.money().giving()
-                                                            == Reservation.Giving.REFUSED)
-                                    .isPresent();
+            boolean isNews = state.aftermath(id).refund() == Aftermath.RefundStatus.SUCCEEDED
+                    && state.reservations
+                            .find(id)
+                            .filter(one -> one.money().giving() == Reservation.Giving.REFUSED)
+                            .isPresent();
             return isNews
                     ? Outcome.logged(new AftermathEvent.RefusedRefundNoted(this))
                     : Outcome.answered(Answer.done(out -> {}));

@@ -33,40 +33,28 @@ sealed interface AftermathEvent extends HotelEvent {
             state.channels().receive(cause.arrival());
             PaymentOutcome outcome = cause.outcome();
             Reservation.Id id = SettleReservation.id(outcome.key());
-            boolean isOfMovement =
-                    SettleReservation.movement(outcome.key()).isPresent()
-                            || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
+            boolean isOfMovement = SettleReservation.movement(outcome.key()).isPresent()
+                    || (!outcome.refundId().isEmpty() && state.folio(id).hasMovements());
             if (isOfMovement) {
                 Cashier.work(state, id, moment, cashier -> cashier.hear(outcome));
                 return;
             }
-            state.reservations
-                    .find(id)
-                    .filter(Reservation::isOnline)
-                    .ifPresent(now -> settle(state, now, moment));
+            state.reservations.find(id).filter(Reservation::isOnline).ifPresent(now -> settle(state, now, moment));
         }
 
         private void settle(Hotels state, Reservation now, Moment moment) {
             Aftermath before = state.aftermath(now.id());
             switch (cause.outcome().news()) {
                 case DISPUTED -> {
-                    state.aftermaths.put(
-                            new Aftermath(
-                                    now.id(), before.refund(), Aftermath.ChargeStatus.DISPUTED));
+                    state.aftermaths.put(new Aftermath(now.id(), before.refund(), Aftermath.ChargeStatus.DISPUTED));
                     state.announce(now.id(), HotelWebhooks.DISPUTED, moment);
                 }
                 case CHARGED_BACK -> {
-                    state.aftermaths.put(
-                            new Aftermath(
-                                    now.id(),
-                                    before.refund(),
-                                    Aftermath.ChargeStatus.CHARGED_BACK));
+                    state.aftermaths.put(new Aftermath(now.id(), before.refund(), Aftermath.ChargeStatus.CHARGED_BACK));
                     state.announce(now.id(), HotelWebhooks.CHARGED_BACK, moment);
                 }
                 case PAID ->
-                        state.aftermaths.put(
-                                new Aftermath(
-                                        now.id(), before.refund(), Aftermath.ChargeStatus.PAID));
+                    state.aftermaths.put(new Aftermath(now.id(), before.refund(), Aftermath.ChargeStatus.PAID));
                 default -> settleRefund(state, now, before, moment);
             }
         }
@@ -78,8 +66,7 @@ sealed interface AftermathEvent extends HotelEvent {
         private void settleRefund(Hotels state, Reservation now, Aftermath before, Moment moment) {
             Reservation.Money money = now.money();
             boolean isBooked =
-                    money.giving() == Reservation.Giving.DONE
-                            || money.giving() == Reservation.Giving.REFUSED;
+                    money.giving() == Reservation.Giving.DONE || money.giving() == Reservation.Giving.REFUSED;
             if (now.status() != Reservation.Status.CANCELLED
                     || (isBooked && money.refund() != cause.outcome().amount())) {
                 return;
@@ -89,10 +76,7 @@ sealed interface AftermathEvent extends HotelEvent {
                 state.put(
                         now.with(
                                 now.status(),
-                                money.given(
-                                        isFailed
-                                                ? Reservation.Giving.REFUSED
-                                                : Reservation.Giving.DONE)),
+                                money.given(isFailed ? Reservation.Giving.REFUSED : Reservation.Giving.DONE)),
                         moment);
             }
             if (cause.outcome().news() == PaymentOutcome.News.REFUND_SUCCEEDED) {
@@ -100,10 +84,7 @@ sealed interface AftermathEvent extends HotelEvent {
                 return;
             }
             state.aftermaths.put(
-                    before.with(
-                            isFailed
-                                    ? Aftermath.RefundStatus.FAILED
-                                    : Aftermath.RefundStatus.PENDING));
+                    before.with(isFailed ? Aftermath.RefundStatus.FAILED : Aftermath.RefundStatus.PENDING));
             if (isFailed && isBooked) {
                 state.announce(now.id(), HotelWebhooks.REFUND_FAILED, moment);
             }

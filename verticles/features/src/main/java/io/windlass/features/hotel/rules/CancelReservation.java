@@ -30,8 +30,7 @@ import java.util.Optional;
  * @param terms the refund deadlines, earliest first
  */
 @Message(value = 0x0609, format = 2)
-public record CancelReservation(
-        Reservation.Id id, String reason, boolean isDryRun, List<Terms> terms)
+public record CancelReservation(Reservation.Id id, String reason, boolean isDryRun, List<Terms> terms)
         implements HotelCommand, LastingCommand<Hotels> {
     private static final int PERCENT = 100;
 
@@ -72,17 +71,14 @@ public record CancelReservation(
     /** Cancels unless the channel that carries the refund is full. */
     private Outcome<Hotels> cancelled(Hotels state, Reservation now, long refund) {
         int place = state.hotels.find(id.hotelId()).orElseThrow().accountPartition();
-        Optional<Unavailable> refusal =
-                now.isOnline()
-                        ? PaymentOrder.refusal(state.channels(), now.money().partition())
-                        : TransferOrder.refusal(state.channels(), place);
+        Optional<Unavailable> refusal = now.isOnline()
+                ? PaymentOrder.refusal(state.channels(), now.money().partition())
+                : TransferOrder.refusal(state.channels(), place);
         return refusal.<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(
-                        () ->
-                                Outcome.logged(
-                                        state.folio(id).hasMovements()
-                                                ? new StayEvent.CancelledInParts(this, refund)
-                                                : new ReservationCancelled(this, refund)));
+                .orElseGet(() -> Outcome.logged(
+                        state.folio(id).hasMovements()
+                                ? new StayEvent.CancelledInParts(this, refund)
+                                : new ReservationCancelled(this, refund)));
     }
 
     /** Like the other {@code repeated}, for a reservation with movements. */
@@ -92,8 +88,7 @@ public record CancelReservation(
         }
         return !isDryRun && folio.cancellation().anyMatch(Movement::isStuck)
                 ? cancelled(state, now, folio.refunded().amount())
-                : Outcome.answered(
-                        Answer.done(HotelDocuments.Cancellation.of(state, id, folio.refunded())));
+                : Outcome.answered(Answer.done(HotelDocuments.Cancellation.of(state, id, folio.refunded())));
     }
 
     /** The first answer again; a refund that was refused is tried once more. */
@@ -108,17 +103,15 @@ public record CancelReservation(
     }
 
     private Outcome<Hotels> told(Hotels state, Status status, long refund) {
-        return Outcome.answered(
-                Answer.done(HotelDocuments.Cancellation.of(state, id, status, refund)));
+        return Outcome.answered(Answer.done(HotelDocuments.Cancellation.of(state, id, status, refund)));
     }
 
     private long refund(long total, Moment moment) {
-        long percent =
-                terms.stream()
-                        .filter(one -> moment.timeNanos() < one.untilNanos())
-                        .findFirst()
-                        .map(Terms::percent)
-                        .orElse(0);
+        long percent = terms.stream()
+                .filter(one -> moment.timeNanos() < one.untilNanos())
+                .findFirst()
+                .map(Terms::percent)
+                .orElse(0);
         return total / PERCENT * percent + total % PERCENT * percent / PERCENT;
     }
 

@@ -88,7 +88,8 @@ final class Cashier {
                         new PaymentOrder.Payer(
                                 guest.email().orElse(guest.name()),
                                 change.asked().returnUrl().orElseThrow()),
-                        new PaymentOrder.Payee(hotel.id().account(), hotel.profile().name()),
+                        new PaymentOrder.Payee(
+                                hotel.id().account(), hotel.profile().name()),
                         payment.amount(),
                         hotel.money(),
                         change.ticket())
@@ -102,8 +103,7 @@ final class Cashier {
             settleRefund(earlier, after);
             return;
         }
-        Optional<Folio.PendingChange> change =
-                pending.filter(one -> one.payment() == after.number());
+        Optional<Folio.PendingChange> change = pending.filter(one -> one.payment() == after.number());
         if (change.isPresent() && after.state() != State.PENDING) {
             dropPending();
         }
@@ -118,22 +118,17 @@ final class Cashier {
 
     /** Takes later news of a card: about a refund, or about the payment of a change. */
     void hear(PaymentOutcome outcome) {
-        State next =
-                switch (outcome.news()) {
-                    case REFUND_PENDING -> State.PENDING;
-                    case REFUND_FAILED -> State.FAILED;
-                    case DISPUTED -> State.DISPUTED;
-                    case CHARGED_BACK -> State.CHARGED_BACK;
-                    default -> State.SUCCEEDED;
-                };
+        State next = switch (outcome.news()) {
+            case REFUND_PENDING -> State.PENDING;
+            case REFUND_FAILED -> State.FAILED;
+            case DISPUTED -> State.DISPUTED;
+            case CHARGED_BACK -> State.CHARGED_BACK;
+            default -> State.SUCCEEDED;
+        };
         if (!outcome.refundId().isEmpty()) {
             movements.stream()
-                    .filter(
-                            one ->
-                                    !one.isPayment()
-                                            && one.progress()
-                                                    .reference()
-                                                    .equals(outcome.refundId()))
+                    .filter(one ->
+                            !one.isPayment() && one.progress().reference().equals(outcome.refundId()))
                     .findFirst()
                     .ifPresent(one -> settle(one.with(next)));
             return;
@@ -141,10 +136,7 @@ final class Cashier {
         int number = SettleReservation.movement(outcome.key()).orElseThrow();
         movements.set(number, movements.get(number).with(next));
         if (next != State.SUCCEEDED) {
-            state.announce(
-                    id,
-                    next == State.DISPUTED ? HotelWebhooks.DISPUTED : HotelWebhooks.CHARGED_BACK,
-                    moment);
+            state.announce(id, next == State.DISPUTED ? HotelWebhooks.DISPUTED : HotelWebhooks.CHARGED_BACK, moment);
         }
     }
 
@@ -185,19 +177,11 @@ final class Cashier {
         if (movements.isEmpty() && now.money().refund() < state.total(now)) {
             String payment = id.transaction(now.money().online().attempt());
             PaymentOrder.release(
-                    state.channels(),
-                    moment,
-                    now.money().partition(),
-                    new PaymentOrder.Id(id.tenant(), payment));
+                    state.channels(), moment, now.money().partition(), new PaymentOrder.Id(id.tenant(), payment));
         }
         keptCards()
-                .forEach(
-                        one ->
-                                PaymentOrder.release(
-                                        state.channels(),
-                                        moment,
-                                        one.party().partition(),
-                                        card(one)));
+                .forEach(one -> PaymentOrder.release(
+                        state.channels(), moment, one.party().partition(), card(one)));
         isReleased = true;
         now = now.with(now.status(), now.money().opened(false));
     }
@@ -212,16 +196,12 @@ final class Cashier {
 
     /** Ends the change whose checkout page is open. */
     private void abandon() {
-        pending.ifPresent(
-                change -> {
-                    Movement payment = movements.get(change.payment());
-                    movements.set(
-                            payment.number(),
-                            payment.refused(HotelRejection.CHANGE_NOT_PAID.number()));
-                    PaymentOrder.withdraw(
-                            state.channels(), moment, payment.party().partition(), card(payment));
-                    dropPending();
-                });
+        pending.ifPresent(change -> {
+            Movement payment = movements.get(change.payment());
+            movements.set(payment.number(), payment.refused(HotelRejection.CHANGE_NOT_PAID.number()));
+            PaymentOrder.withdraw(state.channels(), moment, payment.party().partition(), card(payment));
+            dropPending();
+        });
     }
 
     private void dropPending() {
@@ -265,15 +245,14 @@ final class Cashier {
     }
 
     private void refund(Movement payment, long amount, Kind kind) {
-        Movement refund =
-                new Movement(
-                        movements.size(),
-                        kind,
-                        payment.number(),
-                        payment.party(),
-                        amount,
-                        Movement.Cause.NONE,
-                        new Progress(State.ORDERED, 0, "", amount, 0));
+        Movement refund = new Movement(
+                movements.size(),
+                kind,
+                payment.number(),
+                payment.party(),
+                amount,
+                Movement.Cause.NONE,
+                new Progress(State.ORDERED, 0, "", amount, 0));
         movements.add(refund);
         order(refund, payment.party());
     }
@@ -306,26 +285,21 @@ final class Cashier {
         }
         if (after.state() == State.FAILED || (after.state() == State.OPEN && attempts == 1)) {
             state.announce(id, HotelWebhooks.REFUND_FAILED, moment);
-        } else if (after.state() == State.SUCCEEDED
-                && (attempts > 1 || earlier.state() == State.PENDING)) {
+        } else if (after.state() == State.SUCCEEDED && (attempts > 1 || earlier.state() == State.PENDING)) {
             state.announce(id, HotelWebhooks.REFUNDED, moment);
         }
     }
 
     /** The part of a payment that was made and for which no refund was ordered. */
     private long kept(Movement payment) {
-        boolean isMade =
-                switch (payment.state()) {
-                    case SUCCEEDED, DISPUTED, CHARGED_BACK -> payment.isPayment();
-                    default -> false;
-                };
+        boolean isMade = switch (payment.state()) {
+            case SUCCEEDED, DISPUTED, CHARGED_BACK -> payment.isPayment();
+            default -> false;
+        };
         return isMade
                 ? payment.amount()
                         - movements.stream()
-                                .filter(
-                                        one ->
-                                                !one.isPayment()
-                                                        && one.payment() == payment.number())
+                                .filter(one -> !one.isPayment() && one.payment() == payment.number())
                                 .mapToLong(Movement::amount)
                                 .sum()
                 : 0;
@@ -349,8 +323,7 @@ final class Cashier {
     }
 
     private PaymentOrder.Back back(Movement movement) {
-        return new PaymentOrder.Back(
-                SettleOnline.NUMBER, SettleReservation.subject(id, movement.number()));
+        return new PaymentOrder.Back(SettleOnline.NUMBER, SettleReservation.subject(id, movement.number()));
     }
 
     private PaymentOrder.Id card(Movement payment) {
@@ -362,21 +335,11 @@ final class Cashier {
         if (movements.isEmpty()) {
             return;
         }
-        Folio.Schedule schedule =
-                new Folio.Schedule(
-                        movements.stream().anyMatch(one -> one.state() == State.OPEN)
-                                ? retryNanos
-                                : Retry.NEVER,
-                        isReleased || keptCards().isEmpty() ? Retry.NEVER : now.endNanos(),
-                        isReleased,
-                        movements.stream().anyMatch(Movement::isStuck));
-        state.folios.put(
-                new Folio(
-                        id,
-                        before.taxes(),
-                        List.copyOf(movements),
-                        pending,
-                        Optional.empty(),
-                        schedule));
+        Folio.Schedule schedule = new Folio.Schedule(
+                movements.stream().anyMatch(one -> one.state() == State.OPEN) ? retryNanos : Retry.NEVER,
+                isReleased || keptCards().isEmpty() ? Retry.NEVER : now.endNanos(),
+                isReleased,
+                movements.stream().anyMatch(Movement::isStuck));
+        state.folios.put(new Folio(id, before.taxes(), List.copyOf(movements), pending, Optional.empty(), schedule));
     }
 }

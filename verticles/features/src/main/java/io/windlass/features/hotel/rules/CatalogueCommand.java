@@ -29,9 +29,7 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             return state.hotel(id)
                     .<Outcome<Hotels>>map(
-                            hotel ->
-                                    Outcome.logged(
-                                            new CatalogueEvent.HotelDeleted(this, hotel.profile())))
+                            hotel -> Outcome.logged(new CatalogueEvent.HotelDeleted(this, hotel.profile())))
                     .orElseGet(() -> Outcome.refused(HotelRejection.HOTEL_NOT_FOUND));
         }
 
@@ -47,15 +45,13 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             return state.roomType(id)
-                    .<Outcome<Hotels>>map(
-                            type -> Outcome.logged(new CatalogueEvent.RoomTypeDeleted(this, type)))
+                    .<Outcome<Hotels>>map(type -> Outcome.logged(new CatalogueEvent.RoomTypeDeleted(this, type)))
                     .orElseGet(() -> Outcome.refused(state.missing(id)));
         }
 
         @Override
         public Optional<Document> edited(Hotels state) {
-            return state.hotel(id.hotel())
-                    .flatMap(hotel -> state.roomType(id).map(type -> type.told(hotel.money())));
+            return state.hotel(id.hotel()).flatMap(hotel -> state.roomType(id).map(type -> type.told(hotel.money())));
         }
     }
 
@@ -63,10 +59,9 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
     @Message(value = 0x0614, format = 3)
     record SetTaxes(
             Hotel.Id id,
-            @Property(
-                            value = "The taxes and fees, in the order of their lines.",
-                            max = Tax.COUNT_MAX)
-                    List<Tax.Stated> taxes)
+
+            @Property(value = "The taxes and fees, in the order of their lines.", max = Tax.COUNT_MAX)
+            List<Tax.Stated> taxes)
             implements CatalogueCommand {
         @Override
         public boolean isOpening() {
@@ -83,25 +78,17 @@ public sealed interface CatalogueCommand extends HotelCommand, Edit<Hotels> {
             for (Tax.Stated tax : taxes) {
                 String place = "taxes/" + all.size();
                 if (tax.percent().isPresent() == tax.perNight().isPresent()) {
-                    return Outcome.answered(
-                            new Malformed(
-                                    FieldType.INVALID_FIELD,
-                                    place,
-                                    place + " needs either percent or per_night"));
+                    return Outcome.answered(new Malformed(
+                            FieldType.INVALID_FIELD, place, place + " needs either percent or per_night"));
                 }
-                Read<Long> units =
-                        OwnerCommand.units(
-                                hotel.get().money(),
-                                place + "/per_night",
-                                tax.perNight().orElse("0"));
+                Read<Long> units = OwnerCommand.units(
+                        hotel.get().money(),
+                        place + "/per_night",
+                        tax.perNight().orElse("0"));
                 if (units instanceof Read.Bad<Long> bad) {
                     return Outcome.answered(bad.why());
                 }
-                all.add(
-                        new Tax(
-                                tax.name(),
-                                tax.percent().orElse(0L),
-                                ((Read.Good<Long>) units).value()));
+                all.add(new Tax(tax.name(), tax.percent().orElse(0L), ((Read.Good<Long>) units).value()));
             }
             return all.equals(state.terms(id).taxes())
                     ? Outcome.answered(Answer.done(HotelTerms.Taxes.of(hotel.get(), all)))

@@ -23,16 +23,17 @@ public sealed interface CatalogueEvent extends HotelEvent {
 
     /** A hotel left the catalogue. */
     @Message(value = 0x0691, format = 3)
-    record HotelDeleted(CatalogueCommand.DeleteHotel cause, Hotel.Profile profile)
-            implements CatalogueEvent {
+    record HotelDeleted(CatalogueCommand.DeleteHotel cause, Hotel.Profile profile) implements CatalogueEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
-            state.terms.put(new HotelTerms(cause.id(), true, state.terms(cause.id()).taxes()));
+            state.terms.put(
+                    new HotelTerms(cause.id(), true, state.terms(cause.id()).taxes()));
         }
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            String currency = state.hotels.find(cause.id()).orElseThrow().money().code();
+            String currency =
+                    state.hotels.find(cause.id()).orElseThrow().money().code();
             return Answer.done(new Hotel.Told(cause.id(), currency, profile));
         }
     }
@@ -43,20 +44,19 @@ public sealed interface CatalogueEvent extends HotelEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.hotels.put(state.hotels.find(cause.id()).orElseThrow().with(cause.profile()));
-            state.terms.put(new HotelTerms(cause.id(), false, state.terms(cause.id()).taxes()));
+            state.terms.put(
+                    new HotelTerms(cause.id(), false, state.terms(cause.id()).taxes()));
         }
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            return Answer.created(
-                    new Hotel.Told(cause.id(), cause.money().code(), cause.profile()));
+            return Answer.created(new Hotel.Told(cause.id(), cause.money().code(), cause.profile()));
         }
     }
 
     /** A room type left the catalogue. */
     @Message(value = 0x0693, format = 3)
-    record RoomTypeDeleted(CatalogueCommand.DeleteRoomType cause, RoomType before)
-            implements CatalogueEvent {
+    record RoomTypeDeleted(CatalogueCommand.DeleteRoomType cause, RoomType before) implements CatalogueEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.roomTypes.put(before.deleted());
@@ -83,8 +83,7 @@ public sealed interface CatalogueEvent extends HotelEvent {
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            return Answer.done(
-                    HotelTerms.Taxes.of(state.hotels.find(cause.id()).orElseThrow(), taxes));
+            return Answer.done(HotelTerms.Taxes.of(state.hotels.find(cause.id()).orElseThrow(), taxes));
         }
     }
 }

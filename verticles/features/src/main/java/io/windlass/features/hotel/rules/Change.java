@@ -15,19 +15,24 @@ import java.util.Optional;
 
 /** A change to a range of nights; omitted members keep their values. */
 record Change(
-        @Property(value = "The type of room.", example = "double") String roomType,
-        @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-        @Property(value = "The day after the last night.", example = "2027-03-08") LocalDate to,
+        @Property(value = "The type of room.", example = "double")
+        String roomType,
+
+        @Property(value = "The first night.", example = "2027-03-01")
+        LocalDate from,
+
+        @Property(value = "The day after the last night.", example = "2027-03-08")
+        LocalDate to,
+
         @Property(value = "The price of a night.", example = "150.00", type = AmountType.class)
-                Optional<String> rate,
+        Optional<String> rate,
+
         @Property(value = "The number of usable rooms.", example = "18", max = 1_000_000)
-                Optional<Integer> rooms,
-        @Property(
-                        value = "The shortest stay that may start on this day.",
-                        example = "2",
-                        min = 1,
-                        max = 90)
-                Optional<Integer> minStay,
+        Optional<Integer> rooms,
+
+        @Property(value = "The shortest stay that may start on this day.", example = "2", min = 1, max = 90)
+        Optional<Integer> minStay,
+
         @Property("Whether sales are stopped.") Optional<Boolean> stopSell,
         @Property("Whether arrivals are forbidden.") Optional<Boolean> closedToArrival,
         @Property("Whether departures are forbidden.") Optional<Boolean> closedToDeparture) {
@@ -37,8 +42,7 @@ record Change(
         Optional<Malformed> days = Stay.wrong(place + "/to", from, to, nightsMax);
         return days.isPresent() || rate.isEmpty()
                 ? days
-                : OwnerCommand.units(money, place + "/rate", rate.get())
-                                instanceof Read.Bad<Long> bad
+                : OwnerCommand.units(money, place + "/rate", rate.get()) instanceof Read.Bad<Long> bad
                         ? Optional.of(bad.why())
                         : Optional.empty();
     }
@@ -53,8 +57,7 @@ record Change(
 
     /** Applies this change to the terms of a night. */
     Night.Terms after(Night.Terms before, Denomination money) {
-        Optional<Long> price =
-                rate.map(text -> ((Read.Good<Long>) money.units("rate", text)).value());
+        Optional<Long> price = rate.map(text -> ((Read.Good<Long>) money.units("rate", text)).value());
         return new Night.Terms(
                 price.or(before::rate),
                 rooms.or(before::rooms),

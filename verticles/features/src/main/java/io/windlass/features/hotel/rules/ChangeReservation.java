@@ -75,15 +75,11 @@ public record ChangeReservation(
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         Folio folio = state.folio(reservation());
-        Reservation.Online page =
-                folio.pending().map(Folio.PendingChange::page).orElse(Reservation.Online.NONE);
+        Reservation.Online page = folio.pending().map(Folio.PendingChange::page).orElse(Reservation.Online.NONE);
         return payment(folio)
                 .filter(one -> one.state() != Movement.State.ORDERED)
                 .<Outcome<Hotels>>map(
-                        one ->
-                                Outcome.answered(
-                                        HotelDocuments.ChangedStay.paidBy(
-                                                state, reservation(), one, page)))
+                        one -> Outcome.answered(HotelDocuments.ChangedStay.paidBy(state, reservation(), one, page)))
                 .orElseGet(() -> OnceCommand.super.decide(state, moment));
     }
 
@@ -103,33 +99,27 @@ public record ChangeReservation(
             return Outcome.answered(refusal.get());
         }
         Folio.Target target = rebooking.target();
-        long total =
-                Tax.total(state.folio(now.id()).taxes(), target.nights(), target.stay().rooms());
+        long total = Tax.total(
+                state.folio(now.id()).taxes(), target.nights(), target.stay().rooms());
         long difference = total - state.total(now);
         long moved = now.status().isPaid() ? difference : 0;
-        refusal =
-                asked.unexpected(state.money(now.id()), total)
-                        .or(() -> unmovable(state, moved, moment));
+        refusal = asked.unexpected(state.money(now.id()), total).or(() -> unmovable(state, moved, moment));
         if (refusal.isPresent()) {
             return Outcome.answered(refusal.get());
         }
         if (moved <= 0) {
-            return Outcome.logged(
-                    new StayEvent.ReservationChanged(this, target, total, difference));
+            return Outcome.logged(new StayEvent.ReservationChanged(this, target, total, difference));
         }
         int number = Movements.of(state, now).size();
-        Movement payment =
-                new Movement(
-                        number,
-                        Movement.Kind.PAYMENT,
-                        number,
-                        payer(moment),
-                        moved,
-                        new Movement.Cause(fingerprint(), total),
-                        new Movement.Progress(Movement.State.ORDERED, 0, "", moved, 0));
-        return Outcome.logged(
-                new StayEvent.ChangePaying(
-                        this, target, payment.ordered(now.id(), payment.party())));
+        Movement payment = new Movement(
+                number,
+                Movement.Kind.PAYMENT,
+                number,
+                payer(moment),
+                moved,
+                new Movement.Cause(fingerprint(), total),
+                new Movement.Progress(Movement.State.ORDERED, 0, "", moved, 0));
+        return Outcome.logged(new StayEvent.ChangePaying(this, target, payment.ordered(now.id(), payment.party())));
     }
 
     /** The reason why the guest cannot pay {@code amount}, or get it back if it is negative. */
@@ -148,9 +138,7 @@ public record ChangeReservation(
         }
         if (asked.accountId().isEmpty() && asked.returnUrl().isEmpty()) {
             String detail =
-                    "the change costs "
-                            + state.money(id).format(amount)
-                            + " more: send account_id or return_url";
+                    "the change costs " + state.money(id).format(amount) + " more: send account_id or return_url";
             return Optional.of(new Malformed(FieldType.INVALID_FIELD, "account_id", detail));
         }
         if (asked.accountId().equals(Optional.of(id.hotelId().account()))) {
@@ -164,8 +152,7 @@ public record ChangeReservation(
     }
 
     private TransferOrder.Party payer(Moment moment) {
-        return Movements.located(
-                new TransferOrder.Party(asked.accountId().orElse(""), partition), moment);
+        return Movements.located(new TransferOrder.Party(asked.accountId().orElse(""), partition), moment);
     }
 
     public Reservation.Online page() {
@@ -182,8 +169,7 @@ public record ChangeReservation(
     /** A hash of the request, never 0. A retry draws another ticket. */
     private long fingerprint() {
         Sink sink = new Sink(256);
-        new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0, Optional.empty())
-                .write(sink);
+        new ChangeReservation(asked, new PaymentSettings.Ticket("", "", false), 0, Optional.empty()).write(sink);
         return Hashes.sha256Of128(sink.toBytes()).high() | 1;
     }
 

@@ -22,10 +22,7 @@ public final class DueCommands {
                             ? new AftermathCommand.NoteRefusedRefund(one.id())
                             : new CancelReservation(one.id(), "", false, List.of()));
         }
-        committed
-                .byEnd
-                .between(0, nowNanos, DUE_MAX)
-                .forEach(one -> due.add(new EndDraft(one.id())));
+        committed.byEnd.between(0, nowNanos, DUE_MAX).forEach(one -> due.add(new EndDraft(one.id())));
         if (isUpgraded) {
             List<Night.Id> unpacked = committed.nights.unpacked();
             if (!unpacked.isEmpty()) {

@@ -23,13 +23,9 @@ import java.util.Optional;
 public record MakeDraft(
         @Tenant int tenant,
         Stay stay,
-        @Property(
-                        value = "The duration of the hold.",
-                        example = "600",
-                        min = 1,
-                        max = 3_600,
-                        defaultValue = "600")
-                int holdSeconds)
+
+        @Property(value = "The duration of the hold.", example = "600", min = 1, max = 3_600, defaultValue = "600")
+        int holdSeconds)
         implements HotelCommand {
     @Override
     public boolean isOpening() {
@@ -47,8 +43,7 @@ public record MakeDraft(
         if (hotel.isEmpty()) {
             return Outcome.refused(HotelRejection.HOTEL_NOT_FOUND);
         }
-        Optional<RoomType> type =
-                state.roomType(new RoomType.Id(tenant, stay.hotelId(), stay.roomType()));
+        Optional<RoomType> type = state.roomType(new RoomType.Id(tenant, stay.hotelId(), stay.roomType()));
         if (type.isEmpty()) {
             return Outcome.refused(HotelRejection.ROOM_TYPE_NOT_FOUND);
         }
@@ -56,15 +51,13 @@ public record MakeDraft(
         if (wrong.isPresent()) {
             return Outcome.answered(wrong.get());
         }
-        Selling selling =
-                Selling.of(state, hotel.get(), type.get(), stay.checkIn(), stay.checkOut());
+        Selling selling = Selling.of(state, hotel.get(), type.get(), stay.checkIn(), stay.checkOut());
         Optional<Answer> refusal = selling.refusal(stay.rooms(), night -> true);
         if (refusal.isPresent()) {
             return Outcome.answered(refusal.get());
         }
         ReservationDrafted drafted = new ReservationDrafted(key, this, selling.prices());
         List<Tax> taxes = state.terms(hotel.get().id()).taxes();
-        return NightsPacked.before(
-                taxes.isEmpty() ? drafted : new StayEvent.DraftedWithTaxes(drafted, taxes), state);
+        return NightsPacked.before(taxes.isEmpty() ? drafted : new StayEvent.DraftedWithTaxes(drafted, taxes), state);
     }
 }

@@ -17,8 +17,7 @@ import java.util.Optional;
  * @param id the client's Idempotency-Key
  */
 @Message(value = 0x0606, format = 2)
-public record MakeDraftOnce(CommandId id, MakeDraft draft)
-        implements HotelCommand, OnceCommand<Hotels> {
+public record MakeDraftOnce(CommandId id, MakeDraft draft) implements HotelCommand, OnceCommand<Hotels> {
     @Override
     public boolean isOpening() {
         return true;

@@ -26,15 +26,10 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
      * @param page the checkout page of the pending change, if any
      * @param refunded the refund of the cancellation, if this report is the last that it awaits
      */
-    record Verdict(
-            Reservation.Id id,
-            Movement after,
-            Reservation.Online page,
-            Optional<Folio.Refunded> refunded) {
+    record Verdict(Reservation.Id id, Movement after, Reservation.Online page, Optional<Folio.Refunded> refunded) {
         public static Verdict of(Folio before, Movement after) {
             Folio folio = before.with(after);
-            boolean isLast =
-                    after.kind() == Movement.Kind.CANCELLATION_REFUND && !folio.isCancelling();
+            boolean isLast = after.kind() == Movement.Kind.CANCELLATION_REFUND && !folio.isCancelling();
             return new Verdict(
                     folio.id(),
                     after,
@@ -65,13 +60,9 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
         Verdict verdict = verdict();
         return verdict.after.isPayment()
                 ? HotelDocuments.ChangedStay.paidBy(state, verdict.id, verdict.after, verdict.page)
-                : Answer.done(
-                        verdict.refunded
-                                .<Document>map(
-                                        refund ->
-                                                HotelDocuments.Cancellation.of(
-                                                        state, verdict.id, refund))
-                                .orElse(out -> {}));
+                : Answer.done(verdict.refunded
+                        .<Document>map(refund -> HotelDocuments.Cancellation.of(state, verdict.id, refund))
+                        .orElse(out -> {}));
     }
 
     @Override
@@ -88,17 +79,13 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
 
     /** The wallet has made or refused a transfer. */
     @Message(value = 0x069E, format = 3)
-    record WalletMovementSettled(SettleReservation cause, Verdict verdict)
-            implements MovementEvent {
+    record WalletMovementSettled(SettleReservation cause, Verdict verdict) implements MovementEvent {
         public static WalletMovementSettled of(SettleReservation cause, Folio folio) {
             Movement before = before(folio, cause.outcome().subject());
             int refusal = cause.outcome().refusal();
-            Movement refused =
-                    before.isPayment() ? before.refused(refusal) : before.with(Movement.State.OPEN);
+            Movement refused = before.isPayment() ? before.refused(refusal) : before.with(Movement.State.OPEN);
             return new WalletMovementSettled(
-                    cause,
-                    Verdict.of(
-                            folio, refusal == 0 ? before.with(Movement.State.SUCCEEDED) : refused));
+                    cause, Verdict.of(folio, refusal == 0 ? before.with(Movement.State.SUCCEEDED) : refused));
         }
     }
 
@@ -108,14 +95,13 @@ public sealed interface MovementEvent extends HotelEvent, EndingEvent<Hotels> {
         public static CardMovementSettled of(SettleOnline cause, Folio folio) {
             PaymentOutcome outcome = cause.outcome();
             Movement before = before(folio, outcome.subject());
-            Movement after =
-                    switch (outcome.news()) {
-                        case OPENED -> before.with(Movement.State.PENDING);
-                        case PAID -> before.with(Movement.State.SUCCEEDED);
-                        case GIVEN_BACK -> before.booked(outcome.amount());
-                        case REFUSED -> before.refused(outcome.refusal());
-                        default -> before.refused(HotelRejection.CHANGE_NOT_PAID.number());
-                    };
+            Movement after = switch (outcome.news()) {
+                case OPENED -> before.with(Movement.State.PENDING);
+                case PAID -> before.with(Movement.State.SUCCEEDED);
+                case GIVEN_BACK -> before.booked(outcome.amount());
+                case REFUSED -> before.refused(outcome.refusal());
+                default -> before.refused(HotelRejection.CHANGE_NOT_PAID.number());
+            };
             return new CardMovementSettled(cause, Verdict.of(folio, after));
         }
     }

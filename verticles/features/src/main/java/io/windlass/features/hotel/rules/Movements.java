@@ -26,26 +26,19 @@ final class Movements {
         }
         int attempt = now.isOnline() ? money.online().attempt() : money.attempts();
         // The transfer that paid is unknown once refunds have used the counter.
-        String reference =
-                isRefused && !now.isOnline()
-                        ? now.id().reservationId()
-                        : now.id().transaction(attempt);
-        Movement paid =
-                new Movement(
-                        0,
-                        Kind.PAYMENT,
-                        0,
-                        now.account(),
-                        total,
-                        Movement.Cause.NONE,
-                        new Progress(State.SUCCEEDED, 1, reference, total, 0));
+        String reference = isRefused && !now.isOnline()
+                ? now.id().reservationId()
+                : now.id().transaction(attempt);
+        Movement paid = new Movement(
+                0,
+                Kind.PAYMENT,
+                0,
+                now.account(),
+                total,
+                Movement.Cause.NONE,
+                new Progress(State.SUCCEEDED, 1, reference, total, 0));
         Progress refused =
-                new Progress(
-                        now.isOnline() ? State.FAILED : State.OPEN,
-                        1,
-                        now.transactionId(),
-                        money.refund(),
-                        0);
+                new Progress(now.isOnline() ? State.FAILED : State.OPEN, 1, now.transactionId(), money.refund(), 0);
         return isRefused
                 ? List.of(
                         paid,
@@ -62,8 +55,6 @@ final class Movements {
 
     /** Replaces the partition 0, which stands for the hotel's own. */
     static TransferOrder.Party located(TransferOrder.Party party, Moment moment) {
-        return party.partition() == 0
-                ? new TransferOrder.Party(party.accountId(), moment.partition())
-                : party;
+        return party.partition() == 0 ? new TransferOrder.Party(party.accountId(), moment.partition()) : party;
     }
 }

@@ -33,8 +33,6 @@ record NightsPacked(PackNights cause) implements HotelEvent {
     static Outcome<Hotels> before(HotelEvent event, Hotels state) {
         return state.nights.isPacking()
                 ? Outcome.logged(event)
-                : new Outcome.Logged<>(
-                        List.of(new NightsPacked(new PackNights(List.of())), event),
-                        List.of(event));
+                : new Outcome.Logged<>(List.of(new NightsPacked(new PackNights(List.of())), event), List.of(event));
     }
 }

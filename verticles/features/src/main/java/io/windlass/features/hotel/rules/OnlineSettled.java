@@ -27,8 +27,7 @@ import io.windlass.kernel.table.Key;
  * @param online the payment
  */
 @Message(value = 0x068B, format = 2)
-record OnlineSettled(SettleOnline cause, long total, Online online)
-        implements HotelEvent, EndingEvent<Hotels> {
+record OnlineSettled(SettleOnline cause, long total, Online online) implements HotelEvent, EndingEvent<Hotels> {
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.channels().receive(cause.arrival());
@@ -37,18 +36,11 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
         if (now.status() == Status.PENDING) {
             state.put(after(now, moment), moment);
         } else if (outcome.news() == News.GIVEN_BACK) {
-            Giving giving =
-                    outcome.amount() == 0 && now.money().refund() == 0
-                            ? Giving.NOTHING
-                            : Giving.DONE;
+            Giving giving = outcome.amount() == 0 && now.money().refund() == 0 ? Giving.NOTHING : Giving.DONE;
             boolean isFailed =
-                    outcome.amount() > 0
-                            && state.aftermath(now.id()).refund() == Aftermath.RefundStatus.FAILED;
+                    outcome.amount() > 0 && state.aftermath(now.id()).refund() == Aftermath.RefundStatus.FAILED;
             state.put(
-                    now.with(
-                            now.status(),
-                            now.money()
-                                    .given(isFailed ? Giving.REFUSED : giving, outcome.amount())),
+                    now.with(now.status(), now.money().given(isFailed ? Giving.REFUSED : giving, outcome.amount())),
                     moment);
             if (isFailed) {
                 state.announce(now.id(), HotelWebhooks.REFUND_FAILED, moment);
@@ -59,7 +51,8 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
     private Reservation after(Reservation now, Moment moment) {
         return switch (cause.outcome().news()) {
             case OPENED -> now.with(Status.PENDING, now.money().opened(true));
-            case PAID -> now.with(Status.PAID, now.money().paidAt(moment.sequence()).opened(true));
+            case PAID ->
+                now.with(Status.PAID, now.money().paidAt(moment.sequence()).opened(true));
             default -> now.with(Status.DRAFT, now.money());
         };
     }
@@ -72,18 +65,11 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
             case OPENED -> page(state, cause.id(), shown, online, moment.position());
             case REFUSED -> Answer.rejected(cause.outcome().rejection().orElseThrow());
             case GIVEN_BACK ->
-                    Answer.done(
-                            HotelDocuments.Cancellation.of(
-                                    state, cause.id(), Status.CANCELLED, cause.outcome().amount()));
+                Answer.done(HotelDocuments.Cancellation.of(
+                        state, cause.id(), Status.CANCELLED, cause.outcome().amount()));
             case PAID ->
-                    Answer.created(
-                            HotelDocuments.online(
-                                    cause.id(),
-                                    Status.PAID,
-                                    shown,
-                                    online.attempt(),
-                                    "",
-                                    moment.position()));
+                Answer.created(
+                        HotelDocuments.online(cause.id(), Status.PAID, shown, online.attempt(), "", moment.position()));
             default -> Answer.rejected(HotelRejection.DRAFT_EXPIRED);
         };
     }
@@ -98,12 +84,10 @@ record OnlineSettled(SettleOnline cause, long total, Online online)
                 moment.position(now.money().paid()));
     }
 
-    private static Answer page(
-            Hotels state, Reservation.Id id, String total, Online online, String position) {
+    private static Answer page(Hotels state, Reservation.Id id, String total, Online online, String position) {
         return new Answer.Accepted(
                 Success.PENDING,
-                HotelDocuments.online(
-                        id, Status.PENDING, total, online.attempt(), state.page(online), position));
+                HotelDocuments.online(id, Status.PENDING, total, online.attempt(), state.page(online), position));
     }
 
     @Override

@@ -86,15 +86,12 @@ public sealed interface OwnerCommand extends HotelCommand {
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Hotel.Profile given = put.profile;
             Hotel.Profile before = state.hotel(put.id).map(Hotel::profile).orElse(given);
-            Hotel.Profile merged =
-                    new Hotel.Profile(
-                            given.name(),
-                            (kept.contains("time_zone") ? before : given).timeZone(),
-                            (kept.contains("overbooking_percent") ? before : given)
-                                    .overbookingPercent(),
-                            (kept.contains("cancellation") ? before : given).cancellation());
-            return new PutHotel(put.id, merged, put.money, put.accountPartition)
-                    .decide(state, moment);
+            Hotel.Profile merged = new Hotel.Profile(
+                    given.name(),
+                    (kept.contains("time_zone") ? before : given).timeZone(),
+                    (kept.contains("overbooking_percent") ? before : given).overbookingPercent(),
+                    (kept.contains("cancellation") ? before : given).cancellation());
+            return new PutHotel(put.id, merged, put.money, put.accountPartition).decide(state, moment);
         }
     }
 
@@ -103,8 +100,9 @@ public sealed interface OwnerCommand extends HotelCommand {
     record PutRoomType(
             RoomType.Id id,
             RoomType.Description description,
+
             @Property(value = "The price of a night.", example = "120.00", type = AmountType.class)
-                    String rate)
+            String rate)
             implements OwnerCommand, Edit<Hotels> {
         private static final int TYPES_MAX = 200;
 
@@ -134,8 +132,7 @@ public sealed interface OwnerCommand extends HotelCommand {
                 return Outcome.refused(HotelRejection.ROOM_TYPES_EXHAUSTED);
             }
             long price = ((Read.Good<Long>) units).value();
-            int number =
-                    (int) before.map(RoomType::number).orElse((int) state.roomTypes.count() + 1);
+            int number = (int) before.map(RoomType::number).orElse((int) state.roomTypes.count() + 1);
             RoomType after = new RoomType(id, number, hotel.get().number(), description, price);
             String shown = hotel.get().money().format(price);
             return before.equals(Optional.of(after))
@@ -147,8 +144,10 @@ public sealed interface OwnerCommand extends HotelCommand {
     /** Changes ranges of nights, all or none. */
     @Message(value = 0x0603, format = 2)
     record ChangeInventory(
-            Hotel.Id id, @Property(value = "The changes.", min = 1, max = 100) List<Change> changes)
-            implements OwnerCommand {
+            Hotel.Id id,
+
+            @Property(value = "The changes.", min = 1, max = 100)
+            List<Change> changes) implements OwnerCommand {
         @Override
         public boolean isOpening() {
             return true;
@@ -164,16 +163,13 @@ public sealed interface OwnerCommand extends HotelCommand {
             for (int i = 0; i < changes.size(); i++) {
                 Change change = changes.get(i);
                 String place = "changes/" + i;
-                Optional<Malformed> wrong =
-                        change.wrong(place, hotel.get().money(), NIGHTS_MAX - nights);
+                Optional<Malformed> wrong = change.wrong(place, hotel.get().money(), NIGHTS_MAX - nights);
                 if (wrong.isPresent()) {
                     return Outcome.answered(wrong.get());
                 }
                 if (state.roomType(change.type(id)).isEmpty()) {
-                    return Outcome.answered(
-                            Answer.rejected(
-                                    HotelRejection.ROOM_TYPE_NOT_FOUND,
-                                    out -> out.text("room_type", change.roomType())));
+                    return Outcome.answered(Answer.rejected(
+                            HotelRejection.ROOM_TYPE_NOT_FOUND, out -> out.text("room_type", change.roomType())));
                 }
                 nights += change.nightCount();
             }
@@ -185,8 +181,12 @@ public sealed interface OwnerCommand extends HotelCommand {
     @Message(value = 0x0611, format = 3)
     record ResetInventory(
             RoomType.Id id,
-            @Property(value = "The first night.", example = "2027-03-01") LocalDate from,
-            @Property(value = "The day after the last night.", example = "2027-03-08") LocalDate to)
+
+            @Property(value = "The first night.", example = "2027-03-01")
+            LocalDate from,
+
+            @Property(value = "The day after the last night.", example = "2027-03-08")
+            LocalDate to)
             implements OwnerCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
@@ -198,7 +198,8 @@ public sealed interface OwnerCommand extends HotelCommand {
                 return Outcome.answered(wrong.get());
             }
             LocalDate today = state.hotel(id.hotel()).orElseThrow().today(moment.timeNanos());
-            long nights = from.datesUntil(to).filter(day -> !day.isBefore(today)).count();
+            long nights =
+                    from.datesUntil(to).filter(day -> !day.isBefore(today)).count();
             return nights == 0
                     ? Outcome.answered(Answer.done(new OwnerEvent.Changed(id.hotel(), 0)))
                     : NightsPacked.before(new OwnerEvent.InventoryReset(this, (int) nights), state);
@@ -209,8 +210,9 @@ public sealed interface OwnerCommand extends HotelCommand {
     @Message(value = 0x0604, format = 2)
     record SetRoomPrices(
             Hotel.Id id,
+
             @Property(value = "The price steps; the highest one reached applies.", max = 20)
-                    List<PriceStep> steps)
+            List<PriceStep> steps)
             implements OwnerCommand, Edit<Hotels> {
         @Override
         public Optional<Document> edited(Hotels state) {

@@ -47,17 +47,8 @@ public sealed interface OwnerEvent extends HotelEvent {
                 state.hotels.put(before.with(cause.profile()));
                 return;
             }
-            int account =
-                    cause.accountPartition() == 0 ? moment.partition() : cause.accountPartition();
-            Hotel hotel =
-                    new Hotel(
-                            cause.id(),
-                            number,
-                            cause.profile(),
-                            cause.money(),
-                            account,
-                            0,
-                            List.of());
+            int account = cause.accountPartition() == 0 ? moment.partition() : cause.accountPartition();
+            Hotel hotel = new Hotel(cause.id(), number, cause.profile(), cause.money(), account, 0, List.of());
             state.hotels.put(hotel);
             new AccountOrder(cause.id().tenant(), hotel.account(), cause.money().currency())
                     .send(state.channels(), moment);
@@ -107,7 +98,10 @@ public sealed interface OwnerEvent extends HotelEvent {
         public void evolve(Hotels state, Moment moment) {
             Hotel hotel = state.hotels.find(cause.id()).orElseThrow();
             for (Change change : cause.changes()) {
-                int type = state.roomTypes.find(change.type(cause.id())).orElseThrow().number();
+                int type = state.roomTypes
+                        .find(change.type(cause.id()))
+                        .orElseThrow()
+                        .number();
                 state.nights.change(
                         type,
                         change.from(),
@@ -144,8 +138,9 @@ public sealed interface OwnerEvent extends HotelEvent {
     /** The answer to a change of nights. */
     record Changed(
             Hotel.Id id,
-            @Property(value = "The number of changed nights.", example = "7") int nights)
-            implements RecordDocument {}
+
+            @Property(value = "The number of changed nights.", example = "7")
+            int nights) implements RecordDocument {}
 
     /** The price steps changed. */
     @Message(value = 0x0684, format = 2)
@@ -166,6 +161,7 @@ public sealed interface OwnerEvent extends HotelEvent {
     }
 
     /** The price steps of a hotel. */
-    record Prices(Hotel.Id id, @Property("The steps, lowest first.") List<PriceStep> steps)
-            implements RecordDocument {}
+    record Prices(
+            Hotel.Id id,
+            @Property("The steps, lowest first.") List<PriceStep> steps) implements RecordDocument {}
 }

@@ -32,10 +32,7 @@ public record PayFromWallet(PayReservation pay) implements HotelCommand, Lasting
         }
         return PaymentOrder.refusal(state.channels(), now.get().money().partition())
                 .<Outcome<Hotels>>map(Outcome::answered)
-                .orElseGet(
-                        () ->
-                                Outcome.logged(
-                                        new StayEvent.CardWithdrawn(this, state.total(now.get()))));
+                .orElseGet(() -> Outcome.logged(new StayEvent.CardWithdrawn(this, state.total(now.get()))));
     }
 
     @Override

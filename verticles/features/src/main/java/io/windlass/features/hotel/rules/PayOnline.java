@@ -21,8 +21,7 @@ import java.util.Optional;
  * @param partition the partition of payments; 0 for the hotel's own
  */
 @Message(value = 0x060B, format = 2)
-public record PayOnline(
-        Reservation.Id id, String returnUrl, PaymentSettings.Ticket ticket, int partition)
+public record PayOnline(Reservation.Id id, String returnUrl, PaymentSettings.Ticket ticket, int partition)
         implements HotelCommand, LastingCommand<Hotels> {
 
     @Override

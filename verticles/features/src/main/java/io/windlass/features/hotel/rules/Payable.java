@@ -21,8 +21,7 @@ final class Payable {
             return refused(HotelRejection.RESERVATION_NOT_FOUND);
         }
         Reservation now = found.get();
-        boolean isGiven =
-                now.status().isPaid() && (now.money().attempts() == 0 || state.total(now) == 0);
+        boolean isGiven = now.status().isPaid() && (now.money().attempts() == 0 || state.total(now) == 0);
         if (now.hasPage()) {
             return Optional.of(Outcome.answered(OnlineSettled.waiting(state, now, moment)));
         }
@@ -30,8 +29,7 @@ final class Payable {
             return Optional.of(new Outcome.Recalled<>(now.money().paid()));
         }
         if (now.status().isPaid()) {
-            return Optional.of(
-                    Outcome.answered(Answer.done(HotelDocuments.paid(now, state, moment))));
+            return Optional.of(Outcome.answered(Answer.done(HotelDocuments.paid(now, state, moment))));
         }
         if (now.status() == Status.CANCELLED) {
             return refused(HotelRejection.ALREADY_CANCELLED);

@@ -30,14 +30,20 @@ public final class Rebooking {
 
     /** The members of a stay that change; the others keep their values. */
     public record Wish(
-            @Property(value = "The type of room.", example = "double") Optional<String> roomType,
+            @Property(value = "The type of room.", example = "double")
+            Optional<String> roomType,
+
             @Property(value = "The first night.", example = "2027-03-01")
-                    Optional<LocalDate> checkIn,
+            Optional<LocalDate> checkIn,
+
             @Property(value = "The check-out date.", example = "2027-03-04")
-                    Optional<LocalDate> checkOut,
+            Optional<LocalDate> checkOut,
+
             @Property(value = "The number of rooms.", example = "1", min = 1, max = 100)
-                    Optional<Integer> rooms,
-            @Property("The guest, who is replaced as a whole.") Optional<Stay.Guest> guest) {}
+            Optional<Integer> rooms,
+
+            @Property("The guest, who is replaced as a whole.")
+            Optional<Stay.Guest> guest) {}
 
     public Rebooking(Hotels state, Reservation now, Wish wish) {
         Stay old = now.stay();
@@ -45,17 +51,14 @@ public final class Rebooking {
         this.now = now;
         this.hotel = state.hotels.find(now.id().hotelId()).orElseThrow();
         this.folio = state.folio(now.id());
-        this.stay =
-                new Stay(
-                        old.hotelId(),
-                        wish.roomType.orElse(old.roomType()),
-                        wish.checkIn.orElse(old.checkIn()),
-                        wish.checkOut.orElse(old.checkOut()),
-                        wish.rooms.orElse(old.rooms()),
-                        wish.guest.orElse(old.guest()));
-        this.type =
-                state.roomTypes.find(
-                        new RoomType.Id(now.id().tenant(), stay.hotelId(), stay.roomType()));
+        this.stay = new Stay(
+                old.hotelId(),
+                wish.roomType.orElse(old.roomType()),
+                wish.checkIn.orElse(old.checkIn()),
+                wish.checkOut.orElse(old.checkOut()),
+                wish.rooms.orElse(old.rooms()),
+                wish.guest.orElse(old.guest()));
+        this.type = state.roomTypes.find(new RoomType.Id(now.id().tenant(), stay.hotelId(), stay.roomType()));
     }
 
     /** The reason why the change is not possible. The other methods need it to be empty. */
@@ -71,11 +74,8 @@ public final class Rebooking {
             prices.add(
                     needsMore(night)
                             ? new Reservation.Price(date, night.price())
-                            : now.nights()
-                                    .get(
-                                            (int)
-                                                    ChronoUnit.DAYS.between(
-                                                            now.stay().checkIn(), date)));
+                            : now.nights().get((int)
+                                    ChronoUnit.DAYS.between(now.stay().checkIn(), date)));
         }
         return new Folio.Target(type.orElseThrow().number(), stay, List.copyOf(prices));
     }
@@ -100,8 +100,7 @@ public final class Rebooking {
             return Optional.of(HotelRejection.wrongStatus(now.status()));
         }
         if (keepsArrival && stay.checkOut().isBefore(today)) {
-            return Optional.of(
-                    new Malformed(Stay.INVALID, "check_out", "check_out lies in the past"));
+            return Optional.of(new Malformed(Stay.INVALID, "check_out", "check_out lies in the past"));
         }
         return stay.wrong(keepsArrival ? stay.checkIn() : today).map(Answer.class::cast);
     }
@@ -114,9 +113,7 @@ public final class Rebooking {
         RoomType.Id id = type.get().id();
         boolean isOffSale =
                 state.roomType(id).isEmpty() && selling.nights().stream().anyMatch(this::needsMore);
-        return isOffSale
-                ? refusedIf(true, state.missing(id))
-                : selling.refusal(stay.rooms(), this::needsMore);
+        return isOffSale ? refusedIf(true, state.missing(id)) : selling.refusal(stay.rooms(), this::needsMore);
     }
 
     private static Optional<Answer> refusedIf(boolean isRefused, HotelRejection why) {
@@ -129,9 +126,7 @@ public final class Rebooking {
 
     private Selling selling() {
         Selling all = Selling.of(state, hotel, type.orElseThrow(), stay.checkIn(), stay.checkOut());
-        return new Selling(
-                all.nights().stream().map(this::forThisGuest).toList(),
-                forThisGuest(all.departure()));
+        return new Selling(all.nights().stream().map(this::forThisGuest).toList(), forThisGuest(all.departure()));
     }
 
     /** A night without the guest's own rooms, and without the restrictions of what stays. */
@@ -141,22 +136,20 @@ public final class Rebooking {
         boolean isOtherType = !stay.roomType().equals(old.roomType());
         boolean isOtherArrival = isOtherType || !stay.checkIn().equals(old.checkIn());
         boolean isOtherDeparture = isOtherType || !stay.checkOut().equals(old.checkOut());
-        int own =
-                Math.max(
-                        Folio.Target.of(now).rooms(night.id()),
-                        folio.pending().map(change -> change.target().rooms(night.id())).orElse(0));
+        int own = Math.max(
+                Folio.Target.of(now).rooms(night.id()),
+                folio.pending().map(change -> change.target().rooms(night.id())).orElse(0));
         Night.Terms terms = night.terms();
         return new Offer(
                 hotel,
                 offer.type(),
                 night.plus(-own)
-                        .with(
-                                new Night.Terms(
-                                        terms.rate(),
-                                        terms.rooms(),
-                                        isOtherArrival || isOtherDeparture ? terms.minStay() : 1,
-                                        terms.stopSell() && needsMore(offer),
-                                        terms.closedToArrival() && isOtherArrival,
-                                        terms.closedToDeparture() && isOtherDeparture)));
+                        .with(new Night.Terms(
+                                terms.rate(),
+                                terms.rooms(),
+                                isOtherArrival || isOtherDeparture ? terms.minStay() : 1,
+                                terms.stopSell() && needsMore(offer),
+                                terms.closedToArrival() && isOtherArrival,
+                                terms.closedToDeparture() && isOtherDeparture)));
     }
 }

@@ -14,24 +14,24 @@ import java.util.Optional;
 /** The request for a change of a reservation. */
 public record RequestedChange(
         Reservation.Id reservation,
-        @Property(
-                        value = "Your id of the change; repeating it returns its outcome.",
-                        example = "change-1")
-                CommandId changeId,
+
+        @Property(value = "Your id of the change; repeating it returns its outcome.", example = "change-1")
+        CommandId changeId,
+
         Rebooking.Wish wish,
+
         @Property(value = "The wallet account that pays a higher price.", example = "alice")
-                Optional<String> accountId,
+        Optional<String> accountId,
+
         @Property(
-                        value = "The URL that the guest returns to after paying by card.",
-                        example = "https://hotel.example/thanks",
-                        max = PaymentSettings.URL_CHARS_MAX,
-                        pattern = PaymentSettings.URL_PATTERN)
-                Optional<String> returnUrl,
-        @Property(
-                        value = "The total that the guest has agreed to.",
-                        example = "450.00",
-                        type = AmountType.class)
-                Optional<String> expectedTotal) {
+                value = "The URL that the guest returns to after paying by card.",
+                example = "https://hotel.example/thanks",
+                max = PaymentSettings.URL_CHARS_MAX,
+                pattern = PaymentSettings.URL_PATTERN)
+        Optional<String> returnUrl,
+
+        @Property(value = "The total that the guest has agreed to.", example = "450.00", type = AmountType.class)
+        Optional<String> expectedTotal) {
     /** The refusal of a total that is not the expected one. */
     Optional<Answer> unexpected(Denomination money, long total) {
         Read<Long> expected = money.units("expected_total", expectedTotal.orElse("0"));
@@ -40,10 +40,7 @@ public record RequestedChange(
         }
         return expectedTotal
                 .filter(any -> ((Read.Good<Long>) expected).value() != total)
-                .map(
-                        any ->
-                                Answer.rejected(
-                                        HotelRejection.PRICE_CHANGED,
-                                        out -> out.text("total", money.format(total))));
+                .map(any ->
+                        Answer.rejected(HotelRejection.PRICE_CHANGED, out -> out.text("total", money.format(total))));
     }
 }

@@ -22,9 +22,7 @@ record ReservationCancelled(CancelReservation cause, long refund) implements Hot
     @Override
     public void evolve(Hotels state, Moment moment) {
         Reservation before = state.reservations.find(cause.id()).orElseThrow();
-        Reservation after =
-                before.with(
-                        Status.CANCELLED, before.money().cancelledAt(moment.sequence(), refund));
+        Reservation after = before.with(Status.CANCELLED, before.money().cancelledAt(moment.sequence(), refund));
         state.put(after, moment);
         if (before.isOnline()) {
             giveBack(state, moment, before, after);

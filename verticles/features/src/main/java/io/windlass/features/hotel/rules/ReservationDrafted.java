@@ -32,7 +32,8 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
     public void evolve(Hotels state, Moment moment) {
         key.ifPresent(id -> state.keys.add(new MakeDraftOnce(id, draft), moment));
         Stay stay = draft.stay();
-        Hotel hotel = state.hotels.find(new Hotel.Id(draft.tenant(), stay.hotelId())).orElseThrow();
+        Hotel hotel =
+                state.hotels.find(new Hotel.Id(draft.tenant(), stay.hotelId())).orElseThrow();
         RoomType.Id type = new RoomType.Id(draft.tenant(), stay.hotelId(), stay.roomType());
         state.put(
                 new Reservation(
@@ -57,14 +58,7 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
     Answer answer(Hotels state, List<Tax> taxes, Moment moment) {
         Reservation.Id id = id(state, moment);
         return Answer.created(
-                HotelDocuments.draft(
-                        id,
-                        taxes,
-                        draft.stay().rooms(),
-                        nights,
-                        end(moment),
-                        state.money(id),
-                        moment));
+                HotelDocuments.draft(id, taxes, draft.stay().rooms(), nights, end(moment), state.money(id), moment));
     }
 
     @Override
@@ -79,10 +73,7 @@ record ReservationDrafted(Optional<CommandId> key, MakeDraft draft, List<Reserva
     /** A restored node gives out sequences again, so format 3 mixes the time into the id. */
     Reservation.Id id(Hotels state, Moment moment) {
         long sequence = moment.sequence();
-        long number =
-                state.nights.wasPacking(sequence)
-                        ? Hashes.mix(sequence) ^ moment.timeNanos()
-                        : sequence;
+        long number = state.nights.wasPacking(sequence) ? Hashes.mix(sequence) ^ moment.timeNanos() : sequence;
         return Reservation.Id.of(draft.tenant(), draft.stay().hotelId(), number);
     }
 

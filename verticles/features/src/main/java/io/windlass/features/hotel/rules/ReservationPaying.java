@@ -29,9 +29,7 @@ record ReservationPaying(PayReservation cause, long total, int attempt) implemen
         Hotel hotel = state.hotels.find(cause.id().hotelId()).orElseThrow();
         int place = cause.partition() == 0 ? moment.partition() : cause.partition();
         Reservation paying =
-                draft.with(
-                        Status.PENDING,
-                        draft.money().paying(cause.accountId(), place, moment.sequence()));
+                draft.with(Status.PENDING, draft.money().paying(cause.accountId(), place, moment.sequence()));
         state.put(paying, moment);
         new TransferOrder(
                         SettleReservation.NUMBER,

@@ -30,17 +30,15 @@ record ReservationPayingOnline(PayOnline cause, long total, int attempt) impleme
             return;
         }
         int place = cause.place(moment);
-        state.put(
-                draft.with(Status.PENDING, draft.money().paying(page(), place, moment.sequence())),
-                moment);
+        state.put(draft.with(Status.PENDING, draft.money().paying(page(), place, moment.sequence())), moment);
         Hotel hotel = state.hotels.find(cause.id().hotelId()).orElseThrow();
         Stay.Guest guest = draft.stay().guest();
         new PaymentOrder(
                         SettleOnline.back(cause.id()),
                         new PaymentOrder.Id(cause.id().tenant(), cause.id().transaction(attempt)),
-                        new PaymentOrder.Payer(
-                                guest.email().orElse(guest.name()), cause.returnUrl()),
-                        new PaymentOrder.Payee(hotel.id().account(), hotel.profile().name()),
+                        new PaymentOrder.Payer(guest.email().orElse(guest.name()), cause.returnUrl()),
+                        new PaymentOrder.Payee(
+                                hotel.id().account(), hotel.profile().name()),
                         total,
                         hotel.money(),
                         cause.ticket())
@@ -55,18 +53,11 @@ record ReservationPayingOnline(PayOnline cause, long total, int attempt) impleme
     public Answer answer(Hotels state, Moment moment) {
         String shown = state.money(cause.id()).format(total);
         return total == 0
-                ? Answer.created(
-                        HotelDocuments.payment(
-                                cause.id(), Status.PAID, shown, attempt, moment.position()))
+                ? Answer.created(HotelDocuments.payment(cause.id(), Status.PAID, shown, attempt, moment.position()))
                 : new Answer.Accepted(
                         Answer.Success.PENDING,
                         HotelDocuments.online(
-                                cause.id(),
-                                Status.PENDING,
-                                shown,
-                                attempt,
-                                state.page(page()),
-                                moment.position()));
+                                cause.id(), Status.PENDING, shown, attempt, state.page(page()), moment.position()));
     }
 
     @Override

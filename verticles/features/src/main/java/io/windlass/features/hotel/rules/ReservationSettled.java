@@ -56,28 +56,22 @@ record ReservationSettled(SettleReservation cause, boolean isRefund, long amount
         }
         return isRefund
                 ? Answer.done(new HotelDocuments.Cancellation(cause.id(), Status.CANCELLED, shown))
-                : Answer.created(
-                        HotelDocuments.payment(
-                                cause.id(), Status.PAID, shown, attempt, moment.position()));
+                : Answer.created(HotelDocuments.payment(cause.id(), Status.PAID, shown, attempt, moment.position()));
     }
 
     private Answer refused(Rejection why, Denomination money, String shown) {
         TransferOutcome outcome = cause.outcome();
-        return Answer.rejected(
-                why,
-                out -> {
-                    out.text("reservation_id", cause.id().reservationId());
-                    out.text("transaction_id", cause.id().transaction(attempt));
-                    out.text("available", money.format(outcome.available()));
-                    out.text("requested", shown);
-                });
+        return Answer.rejected(why, out -> {
+            out.text("reservation_id", cause.id().reservationId());
+            out.text("transaction_id", cause.id().transaction(attempt));
+            out.text("available", money.format(outcome.available()));
+            out.text("requested", shown);
+        });
     }
 
     @Override
     public Key outcomeKey() {
-        return isRefund
-                ? CancelReservation.outcomeKey(cause.id())
-                : PayReservation.outcomeKey(cause.id());
+        return isRefund ? CancelReservation.outcomeKey(cause.id()) : PayReservation.outcomeKey(cause.id());
     }
 
     @Override

@@ -16,8 +16,7 @@ import java.util.Optional;
 
 /** Receives the outcome of a card payment. */
 @Message(value = SettleOnline.NUMBER, format = 2)
-record SettleOnline(Arrival arrival, PaymentOutcome outcome)
-        implements HotelCommand, ChannelCommand<Hotels> {
+record SettleOnline(Arrival arrival, PaymentOutcome outcome) implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060C;
 
     @Override
@@ -33,13 +32,10 @@ record SettleOnline(Arrival arrival, PaymentOutcome outcome)
         Reservation now = state.reservations.find(id()).orElseThrow();
         long total = state.total(now);
         OnlineSettled settled = new OnlineSettled(this, total, now.money().online());
-        boolean isUnpaid =
-                now.status() == Reservation.Status.PENDING
-                        && outcome.news() == PaymentOutcome.News.ENDED;
-        Optional<Folio.Successor> next =
-                state.folio(id())
-                        .successor()
-                        .filter(one -> isUnpaid && one.attempt() == now.money().online().attempt());
+        boolean isUnpaid = now.status() == Reservation.Status.PENDING && outcome.news() == PaymentOutcome.News.ENDED;
+        Optional<Folio.Successor> next = state.folio(id())
+                .successor()
+                .filter(one -> isUnpaid && one.attempt() == now.money().online().attempt());
         if (next.isEmpty()) {
             return Outcome.logged(settled);
         }

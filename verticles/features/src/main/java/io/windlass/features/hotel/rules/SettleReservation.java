@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 
 /** Receives the wallet's outcome of a payment or a refund. */
 @Message(value = SettleReservation.NUMBER, format = 2)
-record SettleReservation(Arrival arrival, TransferOutcome outcome)
-        implements HotelCommand, ChannelCommand<Hotels> {
+record SettleReservation(Arrival arrival, TransferOutcome outcome) implements HotelCommand, ChannelCommand<Hotels> {
     static final int NUMBER = 0x060A;
 
     @Override

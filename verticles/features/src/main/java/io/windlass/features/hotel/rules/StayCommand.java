@@ -37,8 +37,7 @@ public sealed interface StayCommand extends HotelCommand {
             if (now.status() != (status == Status.CHECKED_OUT ? Status.CHECKED_IN : Status.PAID)) {
                 return Outcome.answered(HotelRejection.wrongStatus(now.status()));
             }
-            LocalDate today =
-                    state.hotels.find(id.hotelId()).orElseThrow().today(moment.timeNanos());
+            LocalDate today = state.hotels.find(id.hotelId()).orElseThrow().today(moment.timeNanos());
             if (today.isBefore(now.stay().checkIn())) {
                 return Outcome.refused(HotelRejection.STAY_NOT_BEGUN);
             }
@@ -57,15 +56,10 @@ public sealed interface StayCommand extends HotelCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Folio folio = state.folio(id);
-            long dueNanos =
-                    state.reservations
-                            .find(id)
-                            .map(
-                                    now ->
-                                            Math.min(
-                                                    now.releaseNanos(),
-                                                    folio.schedule().releaseNanos()))
-                            .orElse(Retry.NEVER);
+            long dueNanos = state.reservations
+                    .find(id)
+                    .map(now -> Math.min(now.releaseNanos(), folio.schedule().releaseNanos()))
+                    .orElse(Retry.NEVER);
             return dueNanos <= moment.timeNanos() && !folio.isPaying()
                     ? Outcome.logged(new StayEvent.CardMoneyReleased(this))
                     : Outcome.answered(Answer.done(out -> {}));
@@ -91,15 +85,15 @@ public sealed interface StayCommand extends HotelCommand {
      * @param account gets those that the wallet has refused; its partition is 0 for the hotel's own
      */
     @Message(value = 0x0619, format = 3)
-    record RepeatRefunds(Reservation.Id id, Optional<TransferOrder.Party> account)
-            implements StayCommand {
+    record RepeatRefunds(Reservation.Id id, Optional<TransferOrder.Party> account) implements StayCommand {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Reservation> found = state.reservations.find(id);
             if (found.isEmpty()) {
                 return Outcome.refused(HotelRejection.RESERVATION_NOT_FOUND);
             }
-            if (account.filter(one -> one.accountId().equals(id.hotelId().account())).isPresent()) {
+            if (account.filter(one -> one.accountId().equals(id.hotelId().account()))
+                    .isPresent()) {
                 return Outcome.answered(HotelDocuments.ownAccount());
             }
             Reservation now = found.get();
@@ -110,23 +104,21 @@ public sealed interface StayCommand extends HotelCommand {
             List<Movement> stuck =
                     Movements.of(state, now).stream().filter(Movement::isStuck).toList();
             if (stuck.isEmpty()) {
-                return Outcome.answered(
-                        Answer.done(
-                                new HotelDocuments.RepeatedRefund(id, state.money(id).format(0))));
+                return Outcome.answered(Answer.done(
+                        new HotelDocuments.RepeatedRefund(id, state.money(id).format(0))));
             }
             if (account.isPresent() && stuck.stream().allMatch(Movement::isByCard)) {
-                return Outcome.answered(
-                        new Malformed(
-                                FieldType.INVALID_FIELD,
-                                "account_id",
-                                "a refund by card goes to the card: leave out account_id"));
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "account_id",
+                        "a refund by card goes to the card: leave out account_id"));
             }
             if (stuck.stream().anyMatch(Movement::isByCard) && state.isDisputed(id)) {
                 return Outcome.refused(HotelRejection.CHARGE_DISPUTED);
             }
-            return Outcome.logged(
-                    new StayEvent.RefundsRepeated(
-                            this, stuck.stream().mapToLong(one -> one.progress().moved()).sum()));
+            return Outcome.logged(new StayEvent.RefundsRepeated(
+                    this,
+                    stuck.stream().mapToLong(one -> one.progress().moved()).sum()));
         }
     }
 }

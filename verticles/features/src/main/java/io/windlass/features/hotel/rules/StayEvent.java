@@ -64,15 +64,9 @@ public sealed interface StayEvent extends HotelEvent {
             Reservation now = state.reservations.find(pay.id()).orElseThrow();
             int attempt = now.money().online().attempt();
             state.put(
-                    now.with(now.status(), now.money().paidAt(moment.sequence()).opened(false)),
-                    moment);
-            state.folios.put(
-                    state.folio(pay.id())
-                            .with(
-                                    new Folio.Successor(
-                                            attempt,
-                                            new TransferOrder.Party(
-                                                    pay.accountId(), pay.partition()))));
+                    now.with(now.status(), now.money().paidAt(moment.sequence()).opened(false)), moment);
+            state.folios.put(state.folio(pay.id())
+                    .with(new Folio.Successor(attempt, new TransferOrder.Party(pay.accountId(), pay.partition()))));
             PaymentOrder.withdraw(
                     state.channels(),
                     moment,
@@ -86,11 +80,7 @@ public sealed interface StayEvent extends HotelEvent {
             return new Answer.Accepted(
                     Answer.Success.PENDING,
                     HotelDocuments.payment(
-                            id,
-                            Reservation.Status.PENDING,
-                            state.money(id).format(total),
-                            0,
-                            moment.position()));
+                            id, Reservation.Status.PENDING, state.money(id).format(total), 0, moment.position()));
         }
     }
 
@@ -123,10 +113,7 @@ public sealed interface StayEvent extends HotelEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             Cashier.work(
-                    state,
-                    cause.id(),
-                    moment,
-                    cashier -> cashier.repeat(one -> !one.isByCard(), Optional.empty()));
+                    state, cause.id(), moment, cashier -> cashier.repeat(one -> !one.isByCard(), Optional.empty()));
         }
     }
 
@@ -135,11 +122,7 @@ public sealed interface StayEvent extends HotelEvent {
     record RefundsRepeated(StayCommand.RepeatRefunds cause, long amount) implements StayEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
-            Cashier.work(
-                    state,
-                    cause.id(),
-                    moment,
-                    cashier -> cashier.repeat(one -> true, cause.account()));
+            Cashier.work(state, cause.id(), moment, cashier -> cashier.repeat(one -> true, cause.account()));
         }
 
         @Override
@@ -174,17 +157,12 @@ public sealed interface StayEvent extends HotelEvent {
      * @param difference the rise of the total in minor units; positive only for a draft
      */
     @Message(value = 0x069C, format = 3)
-    record ReservationChanged(
-            ChangeReservation cause, Folio.Target target, long total, long difference)
+    record ReservationChanged(ChangeReservation cause, Folio.Target target, long total, long difference)
             implements StayEvent, DeferringEvent<Hotels> {
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.changes.add(cause, moment);
-            Cashier.work(
-                    state,
-                    cause.reservation(),
-                    moment,
-                    cashier -> cashier.change(target, -difference));
+            Cashier.work(state, cause.reservation(), moment, cashier -> cashier.change(target, -difference));
         }
 
         @Override
@@ -200,22 +178,16 @@ public sealed interface StayEvent extends HotelEvent {
 
     /** The payment for a change was ordered, and its further rooms are held. */
     @Message(value = 0x069D, format = 3)
-    record ChangePaying(ChangeReservation cause, Folio.Target target, Movement payment)
-            implements StayEvent {
+    record ChangePaying(ChangeReservation cause, Folio.Target target, Movement payment) implements StayEvent {
         @Override
         public void evolve(Hotels state, Moment moment) {
             state.changes.add(cause, moment);
-            Cashier.work(
-                    state,
-                    cause.reservation(),
-                    moment,
-                    cashier -> cashier.charge(cause, target, payment));
+            Cashier.work(state, cause.reservation(), moment, cashier -> cashier.charge(cause, target, payment));
         }
 
         @Override
         public Answer answer(Hotels state, Moment moment) {
-            return HotelDocuments.ChangedStay.paidBy(
-                    state, cause.reservation(), payment, cause.page());
+            return HotelDocuments.ChangedStay.paidBy(state, cause.reservation(), payment, cause.page());
         }
     }
 }

@@ -81,8 +81,7 @@ public record Aftermath(Reservation.Id id, RefundStatus refund, ChargeStatus cha
             case NOTHING -> Optional.empty();
             case OPEN -> Optional.of(RefundStatus.PENDING);
             case DONE -> Optional.of(refund).filter(any -> reservation.money().refund() > 0);
-            case REFUSED ->
-                    Optional.of(reservation.isOnline() ? RefundStatus.FAILED : RefundStatus.OPEN);
+            case REFUSED -> Optional.of(reservation.isOnline() ? RefundStatus.FAILED : RefundStatus.OPEN);
         };
     }
 

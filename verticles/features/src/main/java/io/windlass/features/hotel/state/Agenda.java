@@ -13,17 +13,12 @@ public final class Agenda {
     private final GroupIndex<Folio> foliosByRetry;
     private final GroupIndex<Folio> stuckFolios;
 
-    Agenda(
-            Records<Reservation.Id, Reservation> reservations,
-            Records<Reservation.Id, Folio> folios) {
+    Agenda(Records<Reservation.Id, Reservation> reservations, Records<Reservation.Id, Folio> folios) {
         this.byRelease = scheduled(reservations, Reservation::releaseNanos);
         this.foliosByRelease = scheduled(folios, one -> one.schedule().releaseNanos());
         this.foliosByRetry = scheduled(folios, one -> one.schedule().retryNanos());
-        this.stuckFolios =
-                new GroupIndex<>(
-                        folios,
-                        one -> one.schedule().isStuck() ? one.id().tenant() : GroupIndex.NONE,
-                        one -> 0);
+        this.stuckFolios = new GroupIndex<>(
+                folios, one -> one.schedule().isStuck() ? one.id().tenant() : GroupIndex.NONE, one -> 0);
     }
 
     /** The reservations whose card money is due for release. */
@@ -45,7 +40,6 @@ public final class Agenda {
     }
 
     private static <R> GroupIndex<R> scheduled(Records<?, R> records, ToLongFunction<R> time) {
-        return new GroupIndex<>(
-                records, one -> time.applyAsLong(one) == Retry.NEVER ? GroupIndex.NONE : 0, time);
+        return new GroupIndex<>(records, one -> time.applyAsLong(one) == Retry.NEVER ? GroupIndex.NONE : 0, time);
     }
 }

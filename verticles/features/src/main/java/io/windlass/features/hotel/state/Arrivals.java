@@ -29,17 +29,13 @@ public final class Arrivals implements RecordFollower<Reservation> {
 
     Arrivals(Records<Reservation.Id, Reservation> reservations, RecordArchive archive) {
         this.reservations = reservations;
-        this.archived =
-                archive.index(
-                        reservations,
-                        one ->
-                                group(
-                                        one.hotel(),
-                                        lengthClass(
-                                                ChronoUnit.DAYS.between(
-                                                        one.stay().checkIn(),
-                                                        one.stay().checkOut()))),
-                        one -> one.stay().checkOut().toEpochDay());
+        this.archived = archive.index(
+                reservations,
+                one -> group(
+                        one.hotel(),
+                        lengthClass(ChronoUnit.DAYS.between(
+                                one.stay().checkIn(), one.stay().checkOut()))),
+                one -> one.stay().checkOut().toEpochDay());
     }
 
     /** The order of reservations. */
@@ -75,17 +71,12 @@ public final class Arrivals implements RecordFollower<Reservation> {
     public List<Guests> in(int hotel, LocalDate night) {
         long day = night.toEpochDay();
         List<Guests> found =
-                new ArrayList<>(
-                        all.subMap(
-                                        new Place(hotel, day - Stay.NIGHTS_MAX + 1, 0),
-                                        new Place(hotel, day + 1, 0))
-                                .values());
+                new ArrayList<>(all.subMap(new Place(hotel, day - Stay.NIGHTS_MAX + 1, 0), new Place(hotel, day + 1, 0))
+                        .values());
         for (int length = 0; length <= lengthClass(Stay.NIGHTS_MAX); length++) {
             ArchivedIndex.Span span =
-                    new ArchivedIndex.Span(
-                            group(hotel, length), day + 1, day + (1L << length), false);
-            archived.rows(span, Integer.MAX_VALUE)
-                    .forEach(one -> found.add(guests(one, () -> one)));
+                    new ArchivedIndex.Span(group(hotel, length), day + 1, day + (1L << length), false);
+            archived.rows(span, Integer.MAX_VALUE).forEach(one -> found.add(guests(one, () -> one)));
         }
         return found.stream()
                 .filter(one -> !one.checkIn.isAfter(night) && one.checkOut.isAfter(night))
@@ -116,13 +107,7 @@ public final class Arrivals implements RecordFollower<Reservation> {
     private static Guests guests(Reservation one, Supplier<Reservation> whole) {
         Stay stay = one.stay();
         return new Guests(
-                one.number(),
-                whole,
-                one.roomType(),
-                stay.rooms(),
-                stay.checkIn(),
-                stay.checkOut(),
-                one.status());
+                one.number(), whole, one.roomType(), stay.rooms(), stay.checkIn(), stay.checkOut(), one.status());
     }
 
     private static Place place(Reservation record) {

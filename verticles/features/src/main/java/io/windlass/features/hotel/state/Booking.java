@@ -15,37 +15,44 @@ public record Booking(
         Reservation.Id id,
         @Property("The status.") Status status,
         Stay stay,
-        @Property(value = "The price.", example = "450.00", type = AmountType.class) String total,
-        @Property(value = "The currency of the price.", example = "USD") String currency,
+
+        @Property(value = "The price.", example = "450.00", type = AmountType.class)
+        String total,
+
+        @Property(value = "The currency of the price.", example = "USD")
+        String currency,
+
         @Property("The price of each night.") List<NightRate> nights,
-        @Property(
-                        value = "The expiry of an unpaid reservation.",
-                        example = "2027-02-01T12:00:00Z",
-                        omitted = true)
-                Optional<String> heldUntil,
+
+        @Property(value = "The expiry of an unpaid reservation.", example = "2027-02-01T12:00:00Z", omitted = true)
+        Optional<String> heldUntil,
+
         @Property(value = "The newest transfer.", example = "h1:1k9x-1", omitted = true)
-                Optional<String> transactionId,
+        Optional<String> transactionId,
+
         @Property(value = "The payment at the provider.", example = "h1:1k9x-1", omitted = true)
-                Optional<String> paymentId,
+        Optional<String> paymentId,
+
         @Property(
-                        value = "The refund after a cancellation.",
-                        example = "450.00",
-                        omitted = true,
-                        type = AmountType.class)
-                Optional<String> refund,
+                value = "The refund after a cancellation.",
+                example = "450.00",
+                omitted = true,
+                type = AmountType.class)
+        Optional<String> refund,
+
         @Property(value = "The state of that refund.", omitted = true)
-                Optional<Aftermath.RefundStatus> refundStatus,
+        Optional<Aftermath.RefundStatus> refundStatus,
+
         @Property(value = "The state of a charge that the guest's bank has taken.", omitted = true)
-                Optional<Aftermath.ChargeStatus> chargeStatus,
+        Optional<Aftermath.ChargeStatus> chargeStatus,
+
         Tax.Lines lines,
-        @Property(
-                        value = "All payments and refunds, once a change has moved money.",
-                        omitted = true)
-                Optional<List<Movement.Shown>> movements,
-        @Property(
-                        value = "The stay that replaces this one when its difference is paid.",
-                        omitted = true)
-                Optional<Stay> pendingChange)
+
+        @Property(value = "All payments and refunds, once a change has moved money.", omitted = true)
+        Optional<List<Movement.Shown>> movements,
+
+        @Property(value = "The stay that replaces this one when its difference is paid.", omitted = true)
+        Optional<Stay> pendingChange)
         implements RecordDocument {
     public static Booking of(Reservation one, Hotels state) {
         Denomination money = state.money(one.id());
@@ -69,15 +76,13 @@ public record Booking(
                         ? Optional.of(one.id().transaction(one.money().online().attempt()))
                         : Optional.empty(),
                 isCancelled ? Optional.of(money.format(refund)) : Optional.empty(),
-                isInParts
-                        ? Optional.of(folio.refunded().status()).filter(any -> refund > 0)
-                        : aftermath.refundOf(one),
-                Optional.of(state.chargeStatus(one.id()))
-                        .filter(charge -> charge != Aftermath.ChargeStatus.PAID),
+                isInParts ? Optional.of(folio.refunded().status()).filter(any -> refund > 0) : aftermath.refundOf(one),
+                Optional.of(state.chargeStatus(one.id())).filter(charge -> charge != Aftermath.ChargeStatus.PAID),
                 Tax.lines(folio.taxes(), one.nights(), one.stay().rooms(), money),
                 isInParts
-                        ? Optional.of(
-                                folio.movements().stream().map(each -> each.shown(money)).toList())
+                        ? Optional.of(folio.movements().stream()
+                                .map(each -> each.shown(money))
+                                .toList())
                         : Optional.empty(),
                 folio.pending().map(change -> change.target().stay()));
     }

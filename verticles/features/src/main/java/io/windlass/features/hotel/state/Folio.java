@@ -46,8 +46,7 @@ public record Folio(
         /** The rooms that it takes in a night. */
         public int rooms(Night.Id night) {
             boolean isWithin =
-                    !night.date().isBefore(stay.checkIn())
-                            && night.date().isBefore(stay.checkOut());
+                    !night.date().isBefore(stay.checkIn()) && night.date().isBefore(stay.checkOut());
             return isWithin && night.roomType() == roomType ? stay.rooms() : 0;
         }
     }
@@ -68,8 +67,7 @@ public record Folio(
      * @param retryNanos the next attempt at the refunds that the wallet has refused
      * @param releaseNanos the time at which card money is released
      */
-    public record Schedule(
-            long retryNanos, long releaseNanos, boolean isReleased, boolean isStuck) {
+    public record Schedule(long retryNanos, long releaseNanos, boolean isReleased, boolean isStuck) {
         public static final Schedule NONE = new Schedule(Retry.NEVER, Retry.NEVER, false, false);
     }
 
@@ -117,19 +115,17 @@ public record Folio(
 
     /** The sum of the cancellation's refunds, with the worst of their states. */
     public Refunded refunded() {
-        Aftermath.RefundStatus status =
-                cancellation()
-                        .map(
-                                one ->
-                                        switch (one.state()) {
-                                            case SUCCEEDED -> Aftermath.RefundStatus.SUCCEEDED;
-                                            case OPEN -> Aftermath.RefundStatus.OPEN;
-                                            case FAILED -> Aftermath.RefundStatus.FAILED;
-                                            default -> Aftermath.RefundStatus.PENDING;
-                                        })
-                        .max(Comparator.naturalOrder())
-                        .orElse(Aftermath.RefundStatus.SUCCEEDED);
-        return new Refunded(cancellation().mapToLong(one -> one.progress().moved()).sum(), status);
+        Aftermath.RefundStatus status = cancellation()
+                .map(one -> switch (one.state()) {
+                    case SUCCEEDED -> Aftermath.RefundStatus.SUCCEEDED;
+                    case OPEN -> Aftermath.RefundStatus.OPEN;
+                    case FAILED -> Aftermath.RefundStatus.FAILED;
+                    default -> Aftermath.RefundStatus.PENDING;
+                })
+                .max(Comparator.naturalOrder())
+                .orElse(Aftermath.RefundStatus.SUCCEEDED);
+        return new Refunded(
+                cancellation().mapToLong(one -> one.progress().moved()).sum(), status);
     }
 
     /** Whether nothing is under way, stuck or scheduled. */

@@ -28,11 +28,8 @@ public final class GuestIndex implements RecordFollower<Reservation> {
     private final Records<Reservation.Id, Reservation> reservations;
     private final Function<Reservation, String> guestOf;
     private final ArchivedIndex<Reservation> archived;
-    private final TreeSet<Slot> slots =
-            new TreeSet<>(
-                    Comparator.comparingLong(Slot::group)
-                            .thenComparingLong(Slot::order)
-                            .thenComparingInt(Slot::row));
+    private final TreeSet<Slot> slots = new TreeSet<>(
+            Comparator.comparingLong(Slot::group).thenComparingLong(Slot::order).thenComparingInt(Slot::row));
     private final BitSet unread = new BitSet();
     private long[] groups = {};
 
@@ -71,18 +68,13 @@ public final class GuestIndex implements RecordFollower<Reservation> {
      * At least the last {@code limit} reservations of a guest whose holds ended between two times,
      * both included, and all that tie with them. They have no order.
      */
-    public List<Reservation> last(
-            int tenant, String guest, long fromNanos, long toNanos, int limit) {
+    public List<Reservation> last(int tenant, String guest, long fromNanos, long toNanos, int limit) {
         long group = group(tenant, guest);
         List<Reservation> found = new ArrayList<>();
         long last = toNanos;
-        for (Slot slot :
-                slots.subSet(
-                                new Slot(group, fromNanos, 0),
-                                true,
-                                new Slot(group, toNanos, Integer.MAX_VALUE),
-                                true)
-                        .descendingSet()) {
+        for (Slot slot : slots.subSet(
+                        new Slot(group, fromNanos, 0), true, new Slot(group, toNanos, Integer.MAX_VALUE), true)
+                .descendingSet()) {
             if (found.size() >= limit && slot.order != last) {
                 break;
             }
@@ -121,8 +113,6 @@ public final class GuestIndex implements RecordFollower<Reservation> {
 
     @Override
     public long memoryBytes() {
-        return (long) slots.size() * ENTRY_BYTES
-                + (long) groups.length * Long.BYTES
-                + unread.size() / Byte.SIZE;
+        return (long) slots.size() * ENTRY_BYTES + (long) groups.length * Long.BYTES + unread.size() / Byte.SIZE;
     }
 }

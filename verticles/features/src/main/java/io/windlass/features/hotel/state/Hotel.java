@@ -37,13 +37,10 @@ public record Hotel(
     /** Names a hotel. */
     public record Id(
             @Tenant int tenant,
+
             @PartitionKey
-                    @Property(
-                            value = "The hotel.",
-                            example = "h1",
-                            max = 64,
-                            pattern = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$")
-                    String hotelId) {
+            @Property(value = "The hotel.", example = "h1", max = 64, pattern = "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$")
+            String hotelId) {
         public String account() {
             return ACCOUNT + hotelId;
         }
@@ -51,55 +48,59 @@ public record Hotel(
 
     /** The owner's description. */
     public record Profile(
-            @Property(value = "Its name.", example = "Harbour", min = 1, max = 200) String name,
+            @Property(value = "Its name.", example = "Harbour", min = 1, max = 200)
+            String name,
+
             @Property(
-                            value = "The time zone of its dates.",
-                            example = "Europe/Lisbon",
-                            defaultValue = "UTC",
-                            type = ZoneType.class)
-                    String timeZone,
+                    value = "The time zone of its dates.",
+                    example = "Europe/Lisbon",
+                    defaultValue = "UTC",
+                    type = ZoneType.class)
+            String timeZone,
+
             @Property(
-                            value = "The rooms sold beyond capacity, in percent.",
-                            example = "10",
-                            max = 100,
-                            defaultValue = "10")
-                    int overbookingPercent,
+                    value = "The rooms sold beyond capacity, in percent.",
+                    example = "10",
+                    max = 100,
+                    defaultValue = "10")
+            int overbookingPercent,
+
             @Property(
-                            value =
-                                    "The refund steps. The default is a full refund until"
-                                            + " two days before arrival.",
-                            max = 10,
-                            defaultValue = "[]")
-                    List<RefundStep> cancellation) {
-        private static final List<RefundStep> USUAL =
-                List.of(new RefundStep(2, 100), new RefundStep(0, 0));
+                    value = "The refund steps. The default is a full refund until" + " two days before arrival.",
+                    max = 10,
+                    defaultValue = "[]")
+            List<RefundStep> cancellation) {
+        private static final List<RefundStep> USUAL = List.of(new RefundStep(2, 100), new RefundStep(0, 0));
 
         public Profile complete() {
-            return cancellation.isEmpty()
-                    ? new Profile(name, timeZone, overbookingPercent, USUAL)
-                    : this;
+            return cancellation.isEmpty() ? new Profile(name, timeZone, overbookingPercent, USUAL) : this;
         }
     }
 
     /** The refund for a cancellation at least {@code daysBefore} days before arrival. */
     public record RefundStep(
-            @Property(value = "Days before the arrival.", example = "2", max = 365) int daysBefore,
+            @Property(value = "Days before the arrival.", example = "2", max = 365)
+            int daysBefore,
+
             @Property(value = "The refund in percent.", example = "100", max = 100)
-                    int refundPercent) {}
+            int refundPercent) {}
 
     /** The price factor from an occupancy on. */
     public record PriceStep(
             @Property(value = "Taken rooms, in percent of all.", example = "80", max = 200)
-                    int occupancyPercent,
+            int occupancyPercent,
+
             @Property(value = "The price, in percent of the rate.", example = "125", max = 1_000)
-                    int factorPercent) {}
+            int factorPercent) {}
 
     /** A hotel as its owner reads it. */
     public record Told(
             Id id,
-            @Property(value = "The currency of its prices.", example = "USD") String currency,
-            Profile profile)
-            implements RecordDocument {}
+
+            @Property(value = "The currency of its prices.", example = "USD")
+            String currency,
+
+            Profile profile) implements RecordDocument {}
 
     public Told told() {
         return new Told(id, money.code(), profile);
@@ -123,7 +124,6 @@ public record Hotel(
 
     /** The date at the hotel. For decisions only: the rules of time zones differ between JDKs. */
     public LocalDate today(long nowNanos) {
-        return LocalDate.ofInstant(
-                Instant.EPOCH.plusNanos(nowNanos), ZoneId.of(profile.timeZone()));
+        return LocalDate.ofInstant(Instant.EPOCH.plusNanos(nowNanos), ZoneId.of(profile.timeZone()));
     }
 }

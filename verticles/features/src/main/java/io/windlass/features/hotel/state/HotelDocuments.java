@@ -26,95 +26,98 @@ public final class HotelDocuments {
 
     /** The price of a night. */
     public record NightRate(
-            @Property(value = "The night.", example = "2027-03-01") LocalDate date,
+            @Property(value = "The night.", example = "2027-03-01")
+            LocalDate date,
+
             @Property(value = "The price of a room.", example = "150.00", type = AmountType.class)
-                    String rate) {}
+            String rate) {}
 
     /** The answer to a draft. */
     public record Draft(
             Reservation.Id id,
             @Property("The status.") Status status,
+
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
-                    String total,
-            @Property(value = "The currency of the price.", example = "USD") String currency,
+            String total,
+
+            @Property(value = "The currency of the price.", example = "USD")
+            String currency,
+
             @Property("The price of each night.") List<NightRate> nights,
+
             @Property(value = "The expiry of the hold.", example = "2027-02-01T12:00:00Z")
-                    String heldUntil,
-            @Property(value = "The log position.", example = "1:18") String position,
+            String heldUntil,
+
+            @Property(value = "The log position.", example = "1:18")
+            String position,
+
             Tax.Lines lines)
             implements RecordDocument {}
 
     /** The answer to a payment. */
     public record Payment(
             Reservation.Id id,
-            @Property("PAID, or PENDING until the money has moved.") Status status,
+
+            @Property("PAID, or PENDING until the money has moved.")
+            Status status,
+
             @Property(value = "The price.", example = "450.00", type = AmountType.class)
-                    String total,
-            @Property(
-                            value = "The transfer; missing for a free stay.",
-                            example = "h1:1k9x-1",
-                            omitted = true)
-                    Optional<String> transactionId,
+            String total,
+
+            @Property(value = "The transfer; missing for a free stay.", example = "h1:1k9x-1", omitted = true)
+            Optional<String> transactionId,
+
             @Property(value = "The payment at the provider.", example = "h1:1k9x-1", omitted = true)
-                    Optional<String> paymentId,
+            Optional<String> paymentId,
+
             @Property(
-                            value = "The URL of the checkout page.",
-                            example = "http://localhost:8080/sandbox/checkout/0-17",
-                            omitted = true)
-                    Optional<String> checkoutUrl,
-            @Property(value = "The log position.", example = "1:19") String position)
+                    value = "The URL of the checkout page.",
+                    example = "http://localhost:8080/sandbox/checkout/0-17",
+                    omitted = true)
+            Optional<String> checkoutUrl,
+
+            @Property(value = "The log position.", example = "1:19")
+            String position)
             implements RecordDocument {}
 
     /** The answer to a change. */
     public record ChangedStay(
             Reservation.Id id,
-            @Property(
-                            value = "CHANGED, or PENDING until the difference is paid.",
-                            example = "CHANGED")
-                    String status,
-            @Property(
-                            value = "The price after the change.",
-                            example = "450.00",
-                            type = AmountType.class)
-                    String total,
+
+            @Property(value = "CHANGED, or PENDING until the difference is paid.", example = "CHANGED")
+            String status,
+
+            @Property(value = "The price after the change.", example = "450.00", type = AmountType.class)
+            String total,
+
             @Property(value = "The rise of the price; negative if it falls.", example = "-120.00")
-                    String difference,
+            String difference,
+
+            @Property(value = "The payment at the provider.", example = "h1:1k9x-c1", omitted = true)
+            Optional<String> paymentId,
+
             @Property(
-                            value = "The payment at the provider.",
-                            example = "h1:1k9x-c1",
-                            omitted = true)
-                    Optional<String> paymentId,
-            @Property(
-                            value = "The URL of the checkout page.",
-                            example = "http://localhost:8080/sandbox/checkout/0-17",
-                            omitted = true)
-                    Optional<String> checkoutUrl)
+                    value = "The URL of the checkout page.",
+                    example = "http://localhost:8080/sandbox/checkout/0-17",
+                    omitted = true)
+            Optional<String> checkoutUrl)
             implements RecordDocument {
         /** The answer for a change that needs no payment. */
         public static Answer free(Hotels state, Reservation.Id id, long total, long difference) {
             Denomination money = state.money(id);
-            return Answer.done(
-                    new ChangedStay(
-                            id,
-                            "CHANGED",
-                            money.format(total),
-                            money.format(difference),
-                            Optional.empty(),
-                            Optional.empty()));
+            return Answer.done(new ChangedStay(
+                    id, "CHANGED", money.format(total), money.format(difference), Optional.empty(), Optional.empty()));
         }
 
         /**
          * The answer for the change that {@code payment} is for; a card is paid at {@code page}.
          */
-        public static Answer paidBy(
-                Hotels state, Reservation.Id id, Movement payment, Reservation.Online page) {
+        public static Answer paidBy(Hotels state, Reservation.Id id, Movement payment, Reservation.Online page) {
             if (payment.progress().refusal() != 0) {
                 return Answer.rejected(refusal(payment));
             }
             Denomination money = state.money(id);
-            boolean isPending =
-                    payment.state() == Movement.State.ORDERED
-                            || payment.state() == Movement.State.PENDING;
+            boolean isPending = payment.state() == Movement.State.ORDERED || payment.state() == Movement.State.PENDING;
             return new Answer.Accepted(
                     isPending ? Answer.Success.PENDING : Answer.Success.DONE,
                     new ChangedStay(
@@ -122,46 +125,44 @@ public final class HotelDocuments {
                             isPending ? "PENDING" : "CHANGED",
                             money.format(payment.change().total()),
                             money.format(payment.amount()),
-                            Optional.of(payment.progress().reference())
-                                    .filter(any -> payment.isByCard()),
-                            isPending && payment.isByCard()
-                                    ? Optional.of(state.page(page))
-                                    : Optional.empty()));
+                            Optional.of(payment.progress().reference()).filter(any -> payment.isByCard()),
+                            isPending && payment.isByCard() ? Optional.of(state.page(page)) : Optional.empty()));
         }
 
         private static Rejection refusal(Movement payment) {
             int number = payment.progress().refusal();
-            Optional<Rejection> known =
-                    payment.isByCard()
-                            ? new PaymentOutcome("", PaymentOutcome.News.REFUSED, number, 0)
-                                    .rejection()
-                            : new TransferOutcome("", number, 0, 0, 0).rejection();
+            Optional<Rejection> known = payment.isByCard()
+                    ? new PaymentOutcome("", PaymentOutcome.News.REFUSED, number, 0).rejection()
+                    : new TransferOutcome("", number, 0, 0, 0).rejection();
             return known.orElse(HotelRejection.CHANGE_NOT_PAID);
         }
     }
 
     /** The answer to an action of the front desk. */
-    public record Attendance(Reservation.Id id, @Property("The status.") Status status)
-            implements RecordDocument {}
+    public record Attendance(
+            Reservation.Id id, @Property("The status.") Status status) implements RecordDocument {}
 
     /** The answer to a request that repeats refused refunds. */
     public record RepeatedRefund(
             Reservation.Id id,
+
             @Property(
-                            value = "The sum of the refunds that are on their way again.",
-                            example = "450.00",
-                            type = AmountType.class)
-                    String refund)
+                    value = "The sum of the refunds that are on their way again.",
+                    example = "450.00",
+                    type = AmountType.class)
+            String refund)
             implements RecordDocument {}
 
     /** The answer to a cancellation. */
     public record Cancellation(
             Reservation.Id id,
             @Property("The status.") Status status,
+
             @Property(value = "The refund.", example = "450.00", type = AmountType.class)
-                    String refund,
+            String refund,
+
             @Property(value = "The state of a refund that has not succeeded.", omitted = true)
-                    Optional<Aftermath.RefundStatus> refundStatus)
+            Optional<Aftermath.RefundStatus> refundStatus)
             implements RecordDocument {
         public Cancellation(Reservation.Id id, Status status, String refund) {
             this(id, status, refund, Optional.empty());
@@ -173,8 +174,7 @@ public final class HotelDocuments {
                     id,
                     Status.CANCELLED,
                     state.money(id).format(refund.amount()),
-                    Optional.of(refund.status())
-                            .filter(known -> known != Aftermath.RefundStatus.SUCCEEDED));
+                    Optional.of(refund.status()).filter(known -> known != Aftermath.RefundStatus.SUCCEEDED));
         }
 
         /** The answer for a cancellation whose refund is booked. */
@@ -184,10 +184,7 @@ public final class HotelDocuments {
                     status,
                     state.money(id).format(refund),
                     Optional.of(state.aftermath(id).refund())
-                            .filter(
-                                    known ->
-                                            refund > 0
-                                                    && known != Aftermath.RefundStatus.SUCCEEDED));
+                            .filter(known -> refund > 0 && known != Aftermath.RefundStatus.SUCCEEDED));
         }
     }
 
@@ -236,22 +233,14 @@ public final class HotelDocuments {
                 moment.position(now.money().paid()));
     }
 
-    public static Payment payment(
-            Reservation.Id id, Status status, String total, int attempt, String position) {
-        Optional<String> transfer =
-                attempt == 0 ? Optional.empty() : Optional.of(id.transaction(attempt));
-        return new Payment(
-                id, status, total, transfer, Optional.empty(), Optional.empty(), position);
+    public static Payment payment(Reservation.Id id, Status status, String total, int attempt, String position) {
+        Optional<String> transfer = attempt == 0 ? Optional.empty() : Optional.of(id.transaction(attempt));
+        return new Payment(id, status, total, transfer, Optional.empty(), Optional.empty(), position);
     }
 
     /** The answer for a card payment; {@code page} is empty once it is paid. */
     public static Payment online(
-            Reservation.Id id,
-            Status status,
-            String total,
-            int attempt,
-            String page,
-            String position) {
+            Reservation.Id id, Status status, String total, int attempt, String page, String position) {
         return new Payment(
                 id,
                 status,

@@ -15,13 +15,11 @@ public enum HotelRejection implements Rejection {
     /** The id is unknown, or its draft expired over a day ago. */
     RESERVATION_NOT_FOUND(1_602, 404, Retry.NEVER, "There is no such reservation"),
     /** A hotel's currency cannot change. */
-    HOTEL_EXISTS_DIFFERENT(
-            1_603, 409, Retry.NEVER, "The currency does not match that of the hotel"),
+    HOTEL_EXISTS_DIFFERENT(1_603, 409, Retry.NEVER, "The currency does not match that of the hotel"),
     /** The hotel has the maximum number of room types. */
     ROOM_TYPES_EXHAUSTED(1_604, 409, Retry.NEVER, "A hotel has at most 200 room types"),
     /** The key was used for another draft. */
-    IDEMPOTENCY_MISMATCH(
-            1_605, 422, Retry.NEW_ID, "The Idempotency-Key was used for a different request"),
+    IDEMPOTENCY_MISMATCH(1_605, 422, Retry.NEW_ID, "The Idempotency-Key was used for a different request"),
     /** A restriction forbids the stay. */
     RESTRICTED(1_606, 422, Retry.NEVER, "The hotel does not sell this stay"),
     /** Too few rooms are left. */
@@ -33,8 +31,7 @@ public enum HotelRejection implements Rejection {
     /** The money has not arrived yet. */
     PAYMENT_PENDING(1_610, 409, Retry.LATER, "The payment is in progress: try again"),
     /** The provider takes no refund of a disputed charge. */
-    CHARGE_DISPUTED(
-            1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended"),
+    CHARGE_DISPUTED(1_611, 409, Retry.LATER, "The charge is disputed: cancel when the dispute has ended"),
     /** The action does not fit the status, which the member {@code reservation_status} names. */
     WRONG_STATUS(1_612, 409, Retry.NEVER, "The status of the reservation does not allow this"),
     /** The day of arrival lies ahead. */
@@ -44,14 +41,9 @@ public enum HotelRejection implements Rejection {
     /** The total differs from the one that the request expects. */
     PRICE_CHANGED(1_615, 409, Retry.NEVER, "The total is not the expected one"),
     /** The folio is full. */
-    TOO_MANY_CHANGES(
-            1_616,
-            409,
-            Retry.NEVER,
-            "The reservation has 20 payments and refunds: its price cannot change"),
+    TOO_MANY_CHANGES(1_616, 409, Retry.NEVER, "The reservation has 20 payments and refunds: its price cannot change"),
     /** The card payment of a change ended without a charge. */
-    CHANGE_NOT_PAID(
-            1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was");
+    CHANGE_NOT_PAID(1_617, 422, Retry.NEW_ID, "The change was not paid, and the reservation is as it was");
 
     private final Terms terms;
 

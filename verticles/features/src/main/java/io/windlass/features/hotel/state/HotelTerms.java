@@ -19,30 +19,27 @@ public record HotelTerms(Hotel.Id id, boolean isDeleted, List<Tax> taxes) {
             RecordTable.of("hotel-terms", Hotel.Id.class, HotelTerms.class);
 
     /** The taxes and fees of a hotel. */
-    public record Taxes(Hotel.Id id, @Property("The taxes and fees.") List<Tax.Stated> taxes)
-            implements RecordDocument {
+    public record Taxes(
+            Hotel.Id id, @Property("The taxes and fees.") List<Tax.Stated> taxes) implements RecordDocument {
         public static Taxes of(Hotel hotel, List<Tax> taxes) {
             return new Taxes(
-                    hotel.id(), taxes.stream().map(tax -> tax.stated(hotel.money())).toList());
+                    hotel.id(),
+                    taxes.stream().map(tax -> tax.stated(hotel.money())).toList());
         }
     }
 
     /** The hotels of a cut that are not deleted. */
     public static void forEachHotel(Cut cut, Consumer<Hotel> reader) {
         Set<Hotel.Id> deleted = new HashSet<>();
-        ROWS.forEach(
-                cut,
-                terms -> {
-                    if (terms.isDeleted) {
-                        deleted.add(terms.id);
-                    }
-                });
-        Hotel.ROWS.forEach(
-                cut,
-                hotel -> {
-                    if (!deleted.contains(hotel.id())) {
-                        reader.accept(hotel);
-                    }
-                });
+        ROWS.forEach(cut, terms -> {
+            if (terms.isDeleted) {
+                deleted.add(terms.id);
+            }
+        });
+        Hotel.ROWS.forEach(cut, hotel -> {
+            if (!deleted.contains(hotel.id())) {
+                reader.accept(hotel);
+            }
+        });
     }
 }

@@ -15,18 +15,17 @@ public final class HotelWebhooks {
     public static final String DISPUTED = "reservation.disputed";
     public static final String CHARGED_BACK = "reservation.charged_back";
 
-    public static final List<String> ALL =
-            List.of(
-                    PAID,
-                    CHANGED,
-                    CHECKED_IN,
-                    CHECKED_OUT,
-                    NO_SHOW,
-                    CANCELLED,
-                    REFUNDED,
-                    REFUND_FAILED,
-                    DISPUTED,
-                    CHARGED_BACK);
+    public static final List<String> ALL = List.of(
+            PAID,
+            CHANGED,
+            CHECKED_IN,
+            CHECKED_OUT,
+            NO_SHOW,
+            CANCELLED,
+            REFUNDED,
+            REFUND_FAILED,
+            DISPUTED,
+            CHARGED_BACK);
 
     private HotelWebhooks() {}
 }

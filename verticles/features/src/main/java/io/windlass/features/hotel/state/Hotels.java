@@ -33,21 +33,14 @@ public final class Hotels implements ChannelState, ArchiveState {
     private static final RowType<DecidedId> KEYS = DecidedId.rows("reservation-keys");
     private static final RowType<DecidedId> CHANGES = DecidedId.rows("reservation-change-ids");
 
-    public static final List<RowType<?>> TABLES =
-            Stream.<List<? extends RowType<?>>>of(
-                            List.of(
-                                    Hotel.ROWS,
-                                    RoomType.ROWS,
-                                    Night.ROWS,
-                                    Reservation.ROWS,
-                                    Tidings.ROWS,
-                                    KEYS),
-                            CHANNELS.all(),
-                            ARCHIVE.all(),
-                            Nights.TABLES,
-                            List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES))
-                    .<RowType<?>>flatMap(List::stream)
-                    .toList();
+    public static final List<RowType<?>> TABLES = Stream.<List<? extends RowType<?>>>of(
+                    List.of(Hotel.ROWS, RoomType.ROWS, Night.ROWS, Reservation.ROWS, Tidings.ROWS, KEYS),
+                    CHANNELS.all(),
+                    ARCHIVE.all(),
+                    Nights.TABLES,
+                    List.of(Aftermath.ROWS, HotelTerms.ROWS, Folio.ROWS, CHANGES))
+            .<RowType<?>>flatMap(List::stream)
+            .toList();
 
     /** The time for which an expired draft is kept. */
     public static final long KNOWN_NANOS = 86_400_000_000_000L;
@@ -106,8 +99,10 @@ public final class Hotels implements ChannelState, ArchiveState {
         this.agenda = new Agenda(reservations, folios);
 
         // The order is a disk format.
-        this.byEmail = new GuestIndex(reservations, archive, one -> one.stay().guest().address());
-        this.byAccount = new GuestIndex(reservations, archive, one -> one.money().accountId());
+        this.byEmail =
+                new GuestIndex(reservations, archive, one -> one.stay().guest().address());
+        this.byAccount =
+                new GuestIndex(reservations, archive, one -> one.money().accountId());
         this.byTenant = new GuestIndex(reservations, archive, one -> GuestIndex.ANYONE);
         archive.add(reservations, kept, this::isFinished).with(aftermaths).with(folios);
         archive.add(
@@ -125,7 +120,10 @@ public final class Hotels implements ChannelState, ArchiveState {
     }
 
     public Offer offer(Hotel hotel, RoomType type, LocalDate date) {
-        return new Offer(hotel, type, nights.between(type.number(), date, date.plusDays(1)).get(0));
+        return new Offer(
+                hotel,
+                type,
+                nights.between(type.number(), date, date.plusDays(1)).get(0));
     }
 
     /** A hotel that is not deleted. */
@@ -142,9 +140,7 @@ public final class Hotels implements ChannelState, ArchiveState {
 
     /** The rejection of a request for a room type that {@link #roomType} does not find. */
     public HotelRejection missing(RoomType.Id id) {
-        return hotel(id.hotel()).isEmpty()
-                ? HotelRejection.HOTEL_NOT_FOUND
-                : HotelRejection.ROOM_TYPE_NOT_FOUND;
+        return hotel(id.hotel()).isEmpty() ? HotelRejection.HOTEL_NOT_FOUND : HotelRejection.ROOM_TYPE_NOT_FOUND;
     }
 
     public HotelTerms terms(Hotel.Id id) {
@@ -189,11 +185,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         if (holds != before.holdsRooms()) {
             int rooms = holds ? reservation.stay().rooms() : -reservation.stay().rooms();
             Stay stay = reservation.stay();
-            nights.change(
-                    reservation.roomType(),
-                    stay.checkIn(),
-                    stay.checkOut(),
-                    night -> night.plus(rooms));
+            nights.change(reservation.roomType(), stay.checkIn(), stay.checkOut(), night -> night.plus(rooms));
         }
         reservations.put(reservation);
         if (before != reservation.status()) {
@@ -227,8 +219,8 @@ public final class Hotels implements ChannelState, ArchiveState {
             case PAID, CHECKED_IN -> Stay.isPast(one.stay().checkOut(), nowNanos);
             case CHECKED_OUT, NO_SHOW -> true;
             case CANCELLED ->
-                    one.money().giving() == Reservation.Giving.NOTHING
-                            || one.money().giving() == Reservation.Giving.DONE;
+                one.money().giving() == Reservation.Giving.NOTHING
+                        || one.money().giving() == Reservation.Giving.DONE;
             default -> false;
         };
     }

@@ -18,13 +18,7 @@ import java.util.Optional;
  * @param change the change that a payment is for
  */
 public record Movement(
-        int number,
-        Kind kind,
-        int payment,
-        TransferOrder.Party party,
-        long amount,
-        Cause change,
-        Progress progress) {
+        int number, Kind kind, int payment, TransferOrder.Party party, long amount, Cause change, Progress progress) {
     /** The purpose of a movement. */
     public enum Kind implements StoredCode {
         /** The guest pays. */
@@ -102,21 +96,18 @@ public record Movement(
     /** A movement as clients read it. */
     public record Shown(
             @Property("The purpose.") Kind kind,
+
             @Property(value = "The amount.", example = "120.00", type = AmountType.class)
-                    String amount,
-            @Property(
-                            value = "PENDING, SUCCEEDED, OPEN, FAILED, DISPUTED or CHARGED_BACK.",
-                            example = "SUCCEEDED")
-                    String status,
-            @Property(
-                            value = "The guest's account; missing for a card.",
-                            example = "alice",
-                            omitted = true)
-                    Optional<String> accountId,
-            @Property(
-                            value = "The id of the transfer, or of the payment or refund by card.",
-                            example = "h1:1k9x-c1")
-                    String reference) {}
+            String amount,
+
+            @Property(value = "PENDING, SUCCEEDED, OPEN, FAILED, DISPUTED or CHARGED_BACK.", example = "SUCCEEDED")
+            String status,
+
+            @Property(value = "The guest's account; missing for a card.", example = "alice", omitted = true)
+            Optional<String> accountId,
+
+            @Property(value = "The id of the transfer, or of the payment or refund by card.", example = "h1:1k9x-c1")
+            String reference) {}
 
     public State state() {
         return progress.state;
@@ -136,13 +127,7 @@ public record Movement(
     }
 
     public Movement with(State other) {
-        return with(
-                new Progress(
-                        other,
-                        progress.attempts,
-                        progress.reference,
-                        progress.moved,
-                        progress.refusal));
+        return with(new Progress(other, progress.attempts, progress.reference, progress.moved, progress.refusal));
     }
 
     public Movement with(Progress other) {
@@ -151,8 +136,7 @@ public record Movement(
 
     /** A payment whose change does not take place. */
     public Movement refused(int refusal) {
-        return with(
-                new Progress(State.FAILED, progress.attempts, progress.reference, amount, refusal));
+        return with(new Progress(State.FAILED, progress.attempts, progress.reference, amount, refusal));
     }
 
     /** A refund that the payment system has booked; the provider's news may have come before. */

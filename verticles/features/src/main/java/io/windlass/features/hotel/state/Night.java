@@ -10,9 +10,8 @@ import java.util.Optional;
  * @param taken the held or paid rooms
  */
 public record Night(Id id, int taken, Terms terms) {
-    static final RecordTable<Id, Night> ROWS =
-            RecordTable.of("hotel-nights", Id.class, Night.class)
-                    .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
+    static final RecordTable<Id, Night> ROWS = RecordTable.of("hotel-nights", Id.class, Night.class)
+            .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
 
     /** Names a night by the number of the type of room. */
     public record Id(int roomType, LocalDate date) {}
@@ -34,8 +33,7 @@ public record Night(Id id, int taken, Terms terms) {
             boolean stopSell,
             boolean closedToArrival,
             boolean closedToDeparture) {
-        static final Terms USUAL =
-                new Terms(Optional.empty(), Optional.empty(), 1, false, false, false);
+        static final Terms USUAL = new Terms(Optional.empty(), Optional.empty(), 1, false, false, false);
     }
 
     public Night plus(int rooms) {

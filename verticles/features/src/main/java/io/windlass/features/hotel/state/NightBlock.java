@@ -19,10 +19,10 @@ import java.util.Optional;
  *
  * @param words the terms of all nights, then their counts
  */
-public record NightBlock(Id id, @Property(value = "", max = WORDS) List<Long> words) {
-    static final RecordTable<Id, NightBlock> ROWS =
-            RecordTable.of("hotel-night-blocks", Id.class, NightBlock.class)
-                    .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
+public record NightBlock(
+        Id id, @Property(value = "", max = WORDS) List<Long> words) {
+    static final RecordTable<Id, NightBlock> ROWS = RecordTable.of("hotel-night-blocks", Id.class, NightBlock.class)
+            .ownedBy(RoomType.ROWS, RoomType::number, row -> row.id().roomType());
 
     private static final int DAYS = 32;
     private static final int WORDS = DAYS + DAYS / 2;

@@ -35,14 +35,14 @@ public record Reservation(
         Status status,
         long heldUntilNanos,
         Money money) {
-    static final RecordTable<Id, Reservation> ROWS =
-            RecordTable.of("reservations", Id.class, Reservation.class);
+    static final RecordTable<Id, Reservation> ROWS = RecordTable.of("reservations", Id.class, Reservation.class);
 
     /** Names a reservation; the text begins with the id of the hotel, whose partition it is in. */
     public record Id(
             @Tenant int tenant,
+
             @PartitionKey @Property(value = "The id that the server assigned.", example = "h1:1k9x")
-                    String reservationId) {
+            String reservationId) {
         public static Id of(int tenant, String hotelId, long number) {
             String unique = Long.toUnsignedString(Hashes.mix(number), Character.MAX_RADIX);
             return new Id(tenant, hotelId + ":" + unique);
@@ -90,8 +90,7 @@ public record Reservation(
 
         /** The state after a transfer from the guest was ordered. */
         public Money paying(String account, int place, long sequence) {
-            return new Money(
-                    account, place, attempts + 1, 0, sequence, 0, Giving.NOTHING, Online.NONE);
+            return new Money(account, place, attempts + 1, 0, sequence, 0, Giving.NOTHING, Online.NONE);
         }
 
         /** The state after a card payment was ordered in partition {@code place}. */
@@ -101,8 +100,7 @@ public record Reservation(
 
         /** The state after the payment succeeded. */
         public Money paidAt(long sequence) {
-            return new Money(
-                    accountId, partition, attempts, 0, sequence, 0, Giving.NOTHING, online);
+            return new Money(accountId, partition, attempts, 0, sequence, 0, Giving.NOTHING, online);
         }
 
         /** The state after a cancellation that refunds {@code amount}. */
@@ -123,8 +121,7 @@ public record Reservation(
         }
 
         public Money given(Giving outcome, long amount) {
-            return new Money(
-                    accountId, partition, attempts, amount, paid, cancelled, outcome, online);
+            return new Money(accountId, partition, attempts, amount, paid, cancelled, outcome, online);
         }
 
         /** The state after the card payment opened, or was withdrawn or released. */
@@ -219,8 +216,7 @@ public record Reservation(
         return switch (status) {
             case PAID, CHECKED_IN -> Stay.endNanos(stay.checkOut());
             case CHECKED_OUT, NO_SHOW -> 0;
-            case CANCELLED ->
-                    money.giving == Giving.OPEN || money.giving == Giving.REFUSED ? Retry.NEVER : 0;
+            case CANCELLED -> money.giving == Giving.OPEN || money.giving == Giving.REFUSED ? Retry.NEVER : 0;
             default -> Retry.NEVER;
         };
     }
@@ -233,16 +229,7 @@ public record Reservation(
     /** The reservation after a change. */
     public Reservation with(int otherType, Stay otherStay, List<Price> otherNights) {
         return new Reservation(
-                id,
-                number,
-                hotel,
-                otherType,
-                otherStay,
-                otherNights,
-                cancellation,
-                status,
-                heldUntilNanos,
-                money);
+                id, number, hotel, otherType, otherStay, otherNights, cancellation, status, heldUntilNanos, money);
     }
 
     /** The price of rooms without taxes and fees. */
@@ -271,15 +258,6 @@ public record Reservation(
 
     public Reservation with(Status other, Money transfer) {
         return new Reservation(
-                id,
-                number,
-                hotel,
-                roomType,
-                stay,
-                nights,
-                cancellation,
-                other,
-                heldUntilNanos,
-                transfer);
+                id, number, hotel, roomType, stay, nights, cancellation, other, heldUntilNanos, transfer);
     }
 }

@@ -16,15 +16,17 @@ import io.windlass.kernel.record.Tenant;
  * @param rate the price of a night, minor units
  */
 public record RoomType(Id id, int number, int hotel, Description description, long rate) {
-    static final RecordTable<Id, RoomType> ROWS =
-            RecordTable.of("room-types", Id.class, RoomType.class);
+    static final RecordTable<Id, RoomType> ROWS = RecordTable.of("room-types", Id.class, RoomType.class);
 
     /** Names a type of room. */
     public record Id(
             @Tenant int tenant,
-            @PartitionKey @Property(value = "The hotel.", example = "h1") String hotelId,
+
+            @PartitionKey @Property(value = "The hotel.", example = "h1")
+            String hotelId,
+
             @Property(value = "The type of room.", example = "double", min = 1, max = 64)
-                    String roomType) {
+            String roomType) {
         public Hotel.Id hotel() {
             return new Hotel.Id(tenant, hotelId);
         }
@@ -32,17 +34,22 @@ public record RoomType(Id id, int number, int hotel, Description description, lo
 
     /** The owner's description. */
     public record Description(
-            @Property(value = "Its name.", example = "Double", min = 1, max = 200) String name,
-            @Property(value = "The number of rooms.", example = "2", max = 1_000_000) int rooms,
+            @Property(value = "Its name.", example = "Double", min = 1, max = 200)
+            String name,
+
+            @Property(value = "The number of rooms.", example = "2", max = 1_000_000)
+            int rooms,
+
             @Property(value = "The guests per room.", example = "2", min = 1, max = 20)
-                    int guests) {}
+            int guests) {}
 
     /** A type of room as its owner reads it. */
     public record Told(
             Id id,
             Description description,
+
             @Property(value = "The price of a night.", example = "120.00", type = AmountType.class)
-                    String rate)
+            String rate)
             implements RecordDocument {}
 
     public boolean isDeleted() {

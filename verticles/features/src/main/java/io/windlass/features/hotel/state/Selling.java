@@ -17,12 +17,10 @@ public record Selling(List<Offer> nights, Offer departure) {
     /** A restriction that forbids a stay, and its date. */
     public record Rule(String word, LocalDate date) {}
 
-    public static Selling of(
-            Hotels state, Hotel hotel, RoomType type, LocalDate from, LocalDate to) {
-        List<Offer> offers =
-                state.nights.between(type.number(), from, to.plusDays(1)).stream()
-                        .map(night -> new Offer(hotel, type, night))
-                        .toList();
+    public static Selling of(Hotels state, Hotel hotel, RoomType type, LocalDate from, LocalDate to) {
+        List<Offer> offers = state.nights.between(type.number(), from, to.plusDays(1)).stream()
+                .map(night -> new Offer(hotel, type, night))
+                .toList();
         int last = offers.size() - 1;
         return new Selling(offers.subList(0, last), offers.get(last));
     }
@@ -41,9 +39,7 @@ public record Selling(List<Offer> nights, Offer departure) {
         if (departure.night().terms().closedToDeparture()) {
             return rule("closed_to_departure", departure);
         }
-        return nights.size() < arrival.minStay()
-                ? rule("min_stay", nights.get(0))
-                : Optional.empty();
+        return nights.size() < arrival.minStay() ? rule("min_stay", nights.get(0)) : Optional.empty();
     }
 
     private static Optional<Rule> rule(String word, Offer night) {
@@ -54,31 +50,25 @@ public record Selling(List<Offer> nights, Offer departure) {
     public Optional<Answer> refusal(int rooms, Predicate<Offer> needed) {
         return restriction()
                 .map(Selling::restricted)
-                .or(
-                        () ->
-                                nights.stream()
-                                        .filter(needed)
-                                        .filter(night -> night.left() < rooms)
-                                        .findFirst()
-                                        .map(Selling::soldOut));
+                .or(() -> nights.stream()
+                        .filter(needed)
+                        .filter(night -> night.left() < rooms)
+                        .findFirst()
+                        .map(Selling::soldOut));
     }
 
     private static Answer restricted(Rule rule) {
-        return Answer.rejected(
-                HotelRejection.RESTRICTED,
-                out -> {
-                    out.text("rule", rule.word());
-                    out.text("date", rule.date().toString());
-                });
+        return Answer.rejected(HotelRejection.RESTRICTED, out -> {
+            out.text("rule", rule.word());
+            out.text("date", rule.date().toString());
+        });
     }
 
     private static Answer soldOut(Offer night) {
-        return Answer.rejected(
-                HotelRejection.SOLD_OUT,
-                out -> {
-                    out.text("date", night.night().id().date().toString());
-                    out.number("rooms_left", night.shown());
-                });
+        return Answer.rejected(HotelRejection.SOLD_OUT, out -> {
+            out.text("date", night.night().id().date().toString());
+            out.number("rooms_left", night.shown());
+        });
     }
 
     public List<Reservation.Price> prices() {

@@ -10,17 +10,21 @@ import java.util.Optional;
 
 /** The rooms and dates that a guest requests. */
 public record Stay(
-        @PartitionKey @Property(value = "The hotel.", example = "h1") String hotelId,
-        @Property(value = "The type of room.", example = "double") String roomType,
-        @Property(value = "The first night.", example = "2027-03-01") LocalDate checkIn,
-        @Property(value = "The check-out date.", example = "2027-03-03") LocalDate checkOut,
-        @Property(
-                        value = "The number of rooms.",
-                        example = "1",
-                        min = 1,
-                        max = 100,
-                        defaultValue = "1")
-                int rooms,
+        @PartitionKey @Property(value = "The hotel.", example = "h1")
+        String hotelId,
+
+        @Property(value = "The type of room.", example = "double")
+        String roomType,
+
+        @Property(value = "The first night.", example = "2027-03-01")
+        LocalDate checkIn,
+
+        @Property(value = "The check-out date.", example = "2027-03-03")
+        LocalDate checkOut,
+
+        @Property(value = "The number of rooms.", example = "1", min = 1, max = 100, defaultValue = "1")
+        int rooms,
+
         @Property("The guest.") Guest guest) {
     /** The error code of an invalid range of dates. */
     public static final String INVALID = "invalid-stay";
@@ -34,9 +38,11 @@ public record Stay(
 
     /** A person. */
     public record Guest(
-            @Property(value = "The name.", example = "Ann Lee", min = 1, max = 200) String name,
+            @Property(value = "The name.", example = "Ann Lee", min = 1, max = 200)
+            String name,
+
             @Property(value = "The email address.", example = "ann@example.org")
-                    Optional<String> email) {
+            Optional<String> email) {
         /** The email address in lower case; empty if there is none. */
         String address() {
             return email.orElse("").toLowerCase(Locale.ROOT);
@@ -61,15 +67,11 @@ public record Stay(
     }
 
     /** Validates that a range has 1 to {@code nightsMax} nights. */
-    public static Optional<Malformed> wrong(
-            String field, LocalDate from, LocalDate to, int nightsMax) {
+    public static Optional<Malformed> wrong(String field, LocalDate from, LocalDate to, int nightsMax) {
         long nights = ChronoUnit.DAYS.between(from, to);
         return nights >= 1 && nights <= nightsMax && to.getYear() <= YEAR_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        new Malformed(
-                                INVALID,
-                                field,
-                                field + " must be 1 to " + nightsMax + " days after the first"));
+                        new Malformed(INVALID, field, field + " must be 1 to " + nightsMax + " days after the first"));
     }
 }

@@ -21,37 +21,42 @@ public record Tax(String name, long millionths, long perNight) {
     /** A tax or fee as the owner writes and reads it. */
     public record Stated(
             @Property(value = "The name of its line.", example = "VAT", min = 1, max = 64)
-                    String name,
+            String name,
+
             @Property(
-                            value = "Its share of the price of the rooms.",
-                            example = "8.875",
-                            places = 4,
-                            max = 100,
-                            omitted = true)
-                    Optional<Long> percent,
+                    value = "Its share of the price of the rooms.",
+                    example = "8.875",
+                    places = 4,
+                    max = 100,
+                    omitted = true)
+            Optional<Long> percent,
+
             @Property(
-                            value = "Its amount for each room and night.",
-                            example = "2.00",
-                            omitted = true,
-                            type = AmountType.class)
-                    Optional<String> perNight) {}
+                    value = "Its amount for each room and night.",
+                    example = "2.00",
+                    omitted = true,
+                    type = AmountType.class)
+            Optional<String> perNight) {}
 
     /** A line of a total. */
     public record Line(
-            @Property(value = "The tax or fee.", example = "VAT") String name,
+            @Property(value = "The tax or fee.", example = "VAT")
+            String name,
+
             @Property(value = "Its amount.", example = "27.00", type = AmountType.class)
-                    String amount) {}
+            String amount) {}
 
     /** The parts of a total; both are missing without taxes and fees. */
     public record Lines(
             @Property(
-                            value = "The price without taxes and fees.",
-                            example = "423.00",
-                            omitted = true,
-                            type = AmountType.class)
-                    Optional<String> subtotal,
+                    value = "The price without taxes and fees.",
+                    example = "423.00",
+                    omitted = true,
+                    type = AmountType.class)
+            Optional<String> subtotal,
+
             @Property(value = "The taxes and fees in the total.", omitted = true)
-                    Optional<List<Line>> taxes) {}
+            Optional<List<Line>> taxes) {}
 
     Stated stated(Denomination money) {
         return new Stated(
@@ -70,21 +75,15 @@ public record Tax(String name, long millionths, long perNight) {
     }
 
     /** The lines that add up to {@link #total}. */
-    public static Lines lines(
-            List<Tax> taxes, List<Reservation.Price> nights, int rooms, Denomination money) {
+    public static Lines lines(List<Tax> taxes, List<Reservation.Price> nights, int rooms, Denomination money) {
         if (taxes.isEmpty()) {
             return new Lines(Optional.empty(), Optional.empty());
         }
         return new Lines(
                 Optional.of(money.format(Reservation.total(nights, rooms))),
-                Optional.of(
-                        taxes.stream()
-                                .map(
-                                        tax ->
-                                                new Line(
-                                                        tax.name,
-                                                        money.format(tax.amount(nights, rooms))))
-                                .toList()));
+                Optional.of(taxes.stream()
+                        .map(tax -> new Line(tax.name, money.format(tax.amount(nights, rooms))))
+                        .toList()));
     }
 
     /** Rounds half up, once for the stay. The price is split so that no product overflows. */

@@ -18,20 +18,18 @@ import java.util.Optional;
  */
 public record Tidings(long sequence, Reservation.Id reservation, String event, Retry retry)
         implements WebhookOutbox.Pending<Tidings> {
-    static final RecordTable<Long, Tidings> ROWS =
-            RecordTable.of("reservation-tidings", Long.class, Tidings.class);
+    static final RecordTable<Long, Tidings> ROWS = RecordTable.of("reservation-tidings", Long.class, Tidings.class);
 
     /** The webhook for a reservation whose status has just changed. */
     public static Optional<Tidings> of(Reservation now, Moment moment) {
-        Optional<String> event =
-                switch (now.status()) {
-                    case PAID -> Optional.of(HotelWebhooks.PAID);
-                    case CANCELLED -> Optional.of(HotelWebhooks.CANCELLED);
-                    case CHECKED_IN -> Optional.of(HotelWebhooks.CHECKED_IN);
-                    case CHECKED_OUT -> Optional.of(HotelWebhooks.CHECKED_OUT);
-                    case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
-                    case DRAFT, PENDING, EXPIRED -> Optional.empty();
-                };
+        Optional<String> event = switch (now.status()) {
+            case PAID -> Optional.of(HotelWebhooks.PAID);
+            case CANCELLED -> Optional.of(HotelWebhooks.CANCELLED);
+            case CHECKED_IN -> Optional.of(HotelWebhooks.CHECKED_IN);
+            case CHECKED_OUT -> Optional.of(HotelWebhooks.CHECKED_OUT);
+            case NO_SHOW -> Optional.of(HotelWebhooks.NO_SHOW);
+            case DRAFT, PENDING, EXPIRED -> Optional.empty();
+        };
         return event.map(name -> of(now.id(), name, moment));
     }
 
@@ -63,8 +61,7 @@ public record Tidings(long sequence, Reservation.Id reservation, String event, R
 
     /** Hashes the reservation id, which may be too long for a message id. */
     private String messageId() {
-        boolean happensOnce =
-                event.equals(HotelWebhooks.PAID) || event.equals(HotelWebhooks.CANCELLED);
+        boolean happensOnce = event.equals(HotelWebhooks.PAID) || event.equals(HotelWebhooks.CANCELLED);
         HexFormat hex = HexFormat.of();
         Id128 hash = reservation.hash();
         return hex.toHexDigits(hash.high())

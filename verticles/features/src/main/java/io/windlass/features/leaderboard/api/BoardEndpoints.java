@@ -34,78 +34,64 @@ public final class BoardEndpoints {
     /** The leaderboard's own path has its entries, which change with every score. */
     private static final String SETTINGS = "/settings";
 
-    public static final List<Endpoint<Leaderboards>> ALL =
-            List.of(
-                    new Endpoint<>(
-                            213,
-                            Endpoint.Method.GET,
-                            "/v1/leaderboards",
-                            Endpoint.Scope.READ,
-                            "Lists the leaderboards",
-                            List.of(
-                                    LeaderboardFields.PREFIX,
-                                    LeaderboardFields.LIMIT,
-                                    LeaderboardFields.AFTER),
-                            Optional.empty(),
-                            new Verb.Ask<>(
-                                    LeaderboardResults.LEADERBOARDS,
-                                    request -> Read.good(new BoardList(request)))),
-                    new Endpoint<>(
-                            214,
-                            Endpoint.Method.GET,
-                            LeaderboardEndpoints.PATH + SETTINGS,
-                            Endpoint.Scope.READ,
-                            "Reads the settings of a leaderboard",
-                            List.of(LeaderboardFields.ID),
-                            Optional.empty(),
-                            new Verb.Ask<>(
-                                    LeaderboardResults.LEADERBOARD, BoardEndpoints::settings)),
-                    CONDITIONS.guard(
-                            operation(
-                                    215,
-                                    Endpoint.Method.PUT,
-                                    SETTINGS,
-                                    "Changes the settings of a leaderboard",
-                                    List.of(
-                                            LeaderboardFields.ID,
-                                            LeaderboardFields.OPERATOR,
-                                            LeaderboardFields.TIE,
-                                            LeaderboardFields.RESET,
-                                            LeaderboardFields.TIME_ZONE),
-                                    new Verb.Submit<>(
-                                            LeaderboardResults.LEADERBOARD,
-                                            BoardEndpoints::change))),
-                    operation(
-                            216,
-                            Endpoint.Method.DELETE,
-                            "",
-                            "Deletes a leaderboard with all its seasons",
-                            List.of(LeaderboardFields.ID),
-                            new Verb.Submit<>(LeaderboardResults.DELETED, BoardEndpoints::delete)),
-                    operation(
-                            217,
-                            Endpoint.Method.DELETE,
-                            "/users/{user}",
-                            "Removes a user from a season",
-                            List.of(
-                                    LeaderboardFields.ID,
-                                    LeaderboardFields.USER_PATH,
-                                    LeaderboardFields.SEASON),
-                            new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove)),
-                    operation(
-                            218,
-                            Endpoint.Method.POST,
-                            "/seasons/{season}/end",
-                            "Ends a season now and begins the next",
-                            List.of(LeaderboardFields.ID, LeaderboardFields.SEASON_PATH),
-                            new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end)));
+    public static final List<Endpoint<Leaderboards>> ALL = List.of(
+            new Endpoint<>(
+                    213,
+                    Endpoint.Method.GET,
+                    "/v1/leaderboards",
+                    Endpoint.Scope.READ,
+                    "Lists the leaderboards",
+                    List.of(LeaderboardFields.PREFIX, LeaderboardFields.LIMIT, LeaderboardFields.AFTER),
+                    Optional.empty(),
+                    new Verb.Ask<>(LeaderboardResults.LEADERBOARDS, request -> Read.good(new BoardList(request)))),
+            new Endpoint<>(
+                    214,
+                    Endpoint.Method.GET,
+                    LeaderboardEndpoints.PATH + SETTINGS,
+                    Endpoint.Scope.READ,
+                    "Reads the settings of a leaderboard",
+                    List.of(LeaderboardFields.ID),
+                    Optional.empty(),
+                    new Verb.Ask<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::settings)),
+            CONDITIONS.guard(operation(
+                    215,
+                    Endpoint.Method.PUT,
+                    SETTINGS,
+                    "Changes the settings of a leaderboard",
+                    List.of(
+                            LeaderboardFields.ID,
+                            LeaderboardFields.OPERATOR,
+                            LeaderboardFields.TIE,
+                            LeaderboardFields.RESET,
+                            LeaderboardFields.TIME_ZONE),
+                    new Verb.Submit<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::change))),
+            operation(
+                    216,
+                    Endpoint.Method.DELETE,
+                    "",
+                    "Deletes a leaderboard with all its seasons",
+                    List.of(LeaderboardFields.ID),
+                    new Verb.Submit<>(LeaderboardResults.DELETED, BoardEndpoints::delete)),
+            operation(
+                    217,
+                    Endpoint.Method.DELETE,
+                    "/users/{user}",
+                    "Removes a user from a season",
+                    List.of(LeaderboardFields.ID, LeaderboardFields.USER_PATH, LeaderboardFields.SEASON),
+                    new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove)),
+            operation(
+                    218,
+                    Endpoint.Method.POST,
+                    "/seasons/{season}/end",
+                    "Ends a season now and begins the next",
+                    List.of(LeaderboardFields.ID, LeaderboardFields.SEASON_PATH),
+                    new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end)));
 
     private BoardEndpoints() {}
 
     /** The commands of leaderboards, and the one that gives them a precondition. */
     public static List<MessageType<Command<Leaderboards>>> commands() {
-        List<MessageType<Command<Leaderboards>>> own =
-                MessageTypes.of(LeaderboardCommand.class, KeyCommand.class);
+        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class, KeyCommand.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
     }
 
@@ -131,62 +117,44 @@ public final class BoardEndpoints {
     private static Read<Verb.Inquiry<Leaderboards>> settings(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
-        return Read.good(
-                new Verb.Inquiry<>(
-                        SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
-                        (state, now) ->
-                                new Finding.Found<>(
-                                        state.find(Leaderboards.name(tenant, id))
-                                                .<Answer>map(
-                                                        row ->
-                                                                Answer.done(
-                                                                        LeaderboardDocuments
-                                                                                .leaderboard(
-                                                                                        state,
-                                                                                        row)))
-                                                .orElse(
-                                                        Answer.rejected(
-                                                                LeaderboardRejection
-                                                                        .LEADERBOARD_NOT_FOUND)))));
+        return Read.good(new Verb.Inquiry<>(
+                SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
+                (state, now) -> new Finding.Found<>(state.find(Leaderboards.name(tenant, id))
+                        .<Answer>map(row -> Answer.done(LeaderboardDocuments.leaderboard(state, row)))
+                        .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)))));
     }
 
     private static Read<Verb.Intent<Leaderboards>> change(Request request) {
-        return intent(
-                new BoardCommand.ChangeLeaderboard(
-                        request.tenant(),
-                        request.get(LeaderboardFields.ID),
-                        spread(request),
-                        request.find(LeaderboardFields.OPERATOR),
-                        request.find(LeaderboardFields.TIE),
-                        request.find(LeaderboardFields.RESET),
-                        request.find(LeaderboardFields.TIME_ZONE)));
+        return intent(new BoardCommand.ChangeLeaderboard(
+                request.tenant(),
+                request.get(LeaderboardFields.ID),
+                spread(request),
+                request.find(LeaderboardFields.OPERATOR),
+                request.find(LeaderboardFields.TIE),
+                request.find(LeaderboardFields.RESET),
+                request.find(LeaderboardFields.TIME_ZONE)));
     }
 
     private static Read<Verb.Intent<Leaderboards>> delete(Request request) {
-        return intent(
-                new BoardCommand.DeleteLeaderboard(
-                        request.tenant(), request.get(LeaderboardFields.ID), spread(request)));
+        return intent(new BoardCommand.DeleteLeaderboard(
+                request.tenant(), request.get(LeaderboardFields.ID), spread(request)));
     }
 
     private static Read<Verb.Intent<Leaderboards>> end(Request request) {
-        return intent(
-                new BoardCommand.EndSeason(
-                        request.tenant(),
-                        request.get(LeaderboardFields.ID),
-                        spread(request),
-                        request.get(LeaderboardFields.SEASON_PATH)));
+        return intent(new BoardCommand.EndSeason(
+                request.tenant(),
+                request.get(LeaderboardFields.ID),
+                spread(request),
+                request.get(LeaderboardFields.SEASON_PATH)));
     }
 
     private static Read<Verb.Intent<Leaderboards>> remove(Request request) {
         String user = request.get(LeaderboardFields.USER_PATH);
         Player player = Player.of(request.tenant(), request.get(LeaderboardFields.ID), user);
-        return Read.good(
-                new Verb.Intent<>(
-                        SpreadNames.routeOf(request, user),
-                        new PlayerCommand.RemovePlayer(
-                                player,
-                                request.find(LeaderboardFields.SEASON),
-                                SpreadNames.has(request))));
+        return Read.good(new Verb.Intent<>(
+                SpreadNames.routeOf(request, user),
+                new PlayerCommand.RemovePlayer(
+                        player, request.find(LeaderboardFields.SEASON), SpreadNames.has(request))));
     }
 
     private static long spread(Request request) {
@@ -195,11 +163,7 @@ public final class BoardEndpoints {
 
     private static Read<Verb.Intent<Leaderboards>> intent(BoardCommand command) {
         int tenant = command.tenant();
-        return Read.good(
-                new Verb.Intent<>(
-                        command.spread() == 0
-                                ? Route.of(tenant, command.id())
-                                : Route.shared(tenant),
-                        command));
+        return Read.good(new Verb.Intent<>(
+                command.spread() == 0 ? Route.of(tenant, command.id()) : Route.shared(tenant), command));
     }
 }

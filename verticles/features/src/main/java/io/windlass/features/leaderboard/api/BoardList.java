@@ -35,8 +35,7 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
     private boolean hasMore;
 
     /** A leaderboard, or one partition's part of it. */
-    private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos)
-            implements Document {
+    private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos) implements Document {
         String id() {
             return header.id();
         }
@@ -60,35 +59,26 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
 
     private record Part(List<Listed> first, boolean hasMore) {}
 
-    private record ReadRange(
-            int tenant, long after, Optional<String> prefix, Optional<String> cursor, int limit)
+    private record ReadRange(int tenant, long after, Optional<String> prefix, Optional<String> cursor, int limit)
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
             long last = Math.min(state.count(), after + PER_ROUND);
-            List<Leaderboard> rows =
-                    Pages.<Leaderboard>first(
-                            all ->
-                                    LongStream.rangeClosed(after + 1, last)
-                                            .mapToObj(state::leaderboard)
-                                            .filter(
-                                                    row ->
-                                                            row.tenant() == tenant
-                                                                    && !row.isDeleted())
-                                            .forEach(all),
-                            state::idOf,
-                            prefix,
-                            cursor,
-                            limit);
-            List<Listed> listed =
-                    rows.stream()
-                            .map(
-                                    row ->
-                                            new Listed(
-                                                    LeaderboardDocuments.Header.of(state, row),
-                                                    LeaderboardDocuments.leaderboard(state, row),
-                                                    row.endsAtNanos()))
-                            .toList();
+            List<Leaderboard> rows = Pages.<Leaderboard>first(
+                    all -> LongStream.rangeClosed(after + 1, last)
+                            .mapToObj(state::leaderboard)
+                            .filter(row -> row.tenant() == tenant && !row.isDeleted())
+                            .forEach(all),
+                    state::idOf,
+                    prefix,
+                    cursor,
+                    limit);
+            List<Listed> listed = rows.stream()
+                    .map(row -> new Listed(
+                            LeaderboardDocuments.Header.of(state, row),
+                            LeaderboardDocuments.leaderboard(state, row),
+                            row.endsAtNanos()))
+                    .toList();
             return Lookup.done(found, new Part(listed, last < state.count()));
         }
     }
@@ -126,16 +116,9 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
         }
         List<Listed> all = List.copyOf(first.values());
         Optional<String> next = Pages.next(all, limit, Listed::id);
-        return Optional.of(
-                Answer.done(
-                        out -> {
-                            out.list(
-                                    "leaderboards",
-                                    List.<Document>copyOf(
-                                            all.subList(0, Math.min(limit, all.size()))));
-                            next.ifPresentOrElse(
-                                    id -> out.text("next_cursor", id),
-                                    () -> out.absent("next_cursor"));
-                        }));
+        return Optional.of(Answer.done(out -> {
+            out.list("leaderboards", List.<Document>copyOf(all.subList(0, Math.min(limit, all.size()))));
+            next.ifPresentOrElse(id -> out.text("next_cursor", id), () -> out.absent("next_cursor"));
+        }));
     }
 }

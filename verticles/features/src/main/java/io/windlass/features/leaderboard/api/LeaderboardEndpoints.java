@@ -36,63 +36,60 @@ public final class LeaderboardEndpoints {
     static final String PATH = "/v1/leaderboards/{id}";
 
     /** The fields of a score, in the order of validation. */
-    private static final List<Field<?>> SCORE_FIELDS =
-            List.of(
-                    LeaderboardFields.ID,
-                    LeaderboardFields.USER,
-                    LeaderboardFields.SCORE,
-                    LeaderboardFields.DELTA,
-                    LeaderboardFields.SUBSCORE,
-                    LeaderboardFields.EVENT_ID,
-                    LeaderboardFields.NAME,
-                    LeaderboardFields.METADATA);
+    private static final List<Field<?>> SCORE_FIELDS = List.of(
+            LeaderboardFields.ID,
+            LeaderboardFields.USER,
+            LeaderboardFields.SCORE,
+            LeaderboardFields.DELTA,
+            LeaderboardFields.SUBSCORE,
+            LeaderboardFields.EVENT_ID,
+            LeaderboardFields.NAME,
+            LeaderboardFields.METADATA);
 
     private static final Verb.Submit<Leaderboards> REPORT =
             new Verb.Submit<>(LeaderboardResults.SCORED, LeaderboardEndpoints::readReport);
 
-    private static final Endpoint<Leaderboards> SCORE =
-            new Endpoint<>(
-                    202,
-                    Endpoint.Method.POST,
-                    PATH + "/scores",
-                    Endpoint.Scope.SCORE,
-                    "Reports a user's score or a change to it",
-                    SCORE_FIELDS,
-                    Optional.of(LeaderboardFields.EVENT_ID),
-                    REPORT);
+    private static final Endpoint<Leaderboards> SCORE = new Endpoint<>(
+            202,
+            Endpoint.Method.POST,
+            PATH + "/scores",
+            Endpoint.Scope.SCORE,
+            "Reports a user's score or a change to it",
+            SCORE_FIELDS,
+            Optional.of(LeaderboardFields.EVENT_ID),
+            REPORT);
 
-    public static final List<Endpoint<Leaderboards>> ALL =
-            List.of(
-                    new Endpoint<>(
-                            201,
-                            Endpoint.Method.POST,
-                            "/v1/leaderboards",
-                            Endpoint.Scope.OPERATE,
-                            "Creates a leaderboard",
-                            List.of(
-                                    LeaderboardFields.NEW_ID,
-                                    LeaderboardFields.OPERATOR,
-                                    LeaderboardFields.TIE,
-                                    LeaderboardFields.RESET,
-                                    LeaderboardFields.PARTITION,
-                                    LeaderboardFields.BACKEND,
-                                    LeaderboardFields.ORDER,
-                                    LeaderboardFields.TIME_ZONE),
-                            Optional.empty(),
-                            new Verb.Prepare<>(
-                                    LeaderboardResults.LEADERBOARD,
-                                    LeaderboardResults.DONE_OR_CREATED,
-                                    LeaderboardEndpoints::readOpening)),
-                    SCORE,
-                    new Endpoint<>(
-                            203,
-                            Endpoint.Method.POST,
-                            PATH + "/scores/batch",
-                            Endpoint.Scope.SCORE,
-                            "Reports a batch of scores, each with its own outcome",
-                            List.of(LeaderboardFields.ID),
-                            Optional.empty(),
-                            new Verb.Batch<>("scores", SCORE, REPORT)));
+    public static final List<Endpoint<Leaderboards>> ALL = List.of(
+            new Endpoint<>(
+                    201,
+                    Endpoint.Method.POST,
+                    "/v1/leaderboards",
+                    Endpoint.Scope.OPERATE,
+                    "Creates a leaderboard",
+                    List.of(
+                            LeaderboardFields.NEW_ID,
+                            LeaderboardFields.OPERATOR,
+                            LeaderboardFields.TIE,
+                            LeaderboardFields.RESET,
+                            LeaderboardFields.PARTITION,
+                            LeaderboardFields.BACKEND,
+                            LeaderboardFields.ORDER,
+                            LeaderboardFields.TIME_ZONE),
+                    Optional.empty(),
+                    new Verb.Prepare<>(
+                            LeaderboardResults.LEADERBOARD,
+                            LeaderboardResults.DONE_OR_CREATED,
+                            LeaderboardEndpoints::readOpening)),
+            SCORE,
+            new Endpoint<>(
+                    203,
+                    Endpoint.Method.POST,
+                    PATH + "/scores/batch",
+                    Endpoint.Scope.SCORE,
+                    "Reports a batch of scores, each with its own outcome",
+                    List.of(LeaderboardFields.ID),
+                    Optional.empty(),
+                    new Verb.Batch<>("scores", SCORE, REPORT)));
 
     private LeaderboardEndpoints() {}
 
@@ -111,9 +108,7 @@ public final class LeaderboardEndpoints {
         boolean isOutside = request.find(LeaderboardFields.BACKEND).orElse(false);
         if (isSpread && isOutside) {
             return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    LeaderboardFields.BACKEND.name(),
-                    "backend redis needs partition single");
+                    FieldType.INVALID_FIELD, LeaderboardFields.BACKEND.name(), "backend redis needs partition single");
         }
         RankedBy apart = isSpread ? RankedBy.ALL_PARTITIONS : RankedBy.PARTITION;
         RankedBy by = isOutside ? RankedBy.ENGINE : apart;
@@ -123,53 +118,34 @@ public final class LeaderboardEndpoints {
             return new Read.Bad<>(LeaderboardFields.TIE_NOT_SHARED);
         }
         Operator operator = request.find(LeaderboardFields.OPERATOR).orElse(Rules.USUAL.operator());
-        OpenLeaderboard command =
-                new OpenLeaderboard(
-                        tenant,
-                        new Rules(operator, tie, by),
-                        isSpread ? OpenLeaderboard.NEXT : 0,
-                        id,
-                        request.find(LeaderboardFields.RESET).orElse(""));
-        BoardCommand.CreateLeaderboard creation =
-                new BoardCommand.CreateLeaderboard(
-                        command,
-                        request.find(LeaderboardFields.ORDER).orElse(false),
-                        request.find(LeaderboardFields.TIME_ZONE)
-                                .orElse(LeaderboardFields.USUAL_ZONE));
+        OpenLeaderboard command = new OpenLeaderboard(
+                tenant,
+                new Rules(operator, tie, by),
+                isSpread ? OpenLeaderboard.NEXT : 0,
+                id,
+                request.find(LeaderboardFields.RESET).orElse(""));
+        BoardCommand.CreateLeaderboard creation = new BoardCommand.CreateLeaderboard(
+                command,
+                request.find(LeaderboardFields.ORDER).orElse(false),
+                request.find(LeaderboardFields.TIME_ZONE).orElse(LeaderboardFields.USUAL_ZONE));
         Route home = Route.of(tenant, id);
-        return Read.good(
-                new Verb.Preparation<>(
-                        new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, creation)),
-                        () ->
-                                new Verb.Intent<>(
-                                        isSpread ? Route.shared(tenant) : home,
-                                        creation.inOldestFormat())));
+        return Read.good(new Verb.Preparation<>(
+                new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, creation)),
+                () -> new Verb.Intent<>(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())));
     }
 
-    private static Finding<Leaderboards> mayOpen(
-            Leaderboards state, BoardCommand.CreateLeaderboard creation) {
+    private static Finding<Leaderboards> mayOpen(Leaderboards state, BoardCommand.CreateLeaderboard creation) {
         OpenLeaderboard command = creation.opening();
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
         }
-        Optional<Leaderboard> taken =
-                state.find(Leaderboards.name(command.tenant(), command.id()))
-                        .filter(existing -> command.rules().isSpread())
-                        .filter(existing -> !existing.rules().isSpread());
-        return new Finding.Found<>(
-                taken.map(
-                                existing ->
-                                        command.differences(
-                                                state,
-                                                existing,
-                                                creation.isAscending(),
-                                                creation.zone()))
-                        .map(
-                                differs ->
-                                        Answer.rejected(
-                                                LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT,
-                                                differs::write))
-                        .orElse(Answer.done(out -> {})));
+        Optional<Leaderboard> taken = state.find(Leaderboards.name(command.tenant(), command.id()))
+                .filter(existing -> command.rules().isSpread())
+                .filter(existing -> !existing.rules().isSpread());
+        return new Finding.Found<>(taken.map(
+                        existing -> command.differences(state, existing, creation.isAscending(), creation.zone()))
+                .map(differs -> Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write))
+                .orElse(Answer.done(out -> {})));
     }
 
     private static Read<Verb.Intent<Leaderboards>> readReport(Request request) {
@@ -177,18 +153,12 @@ public final class LeaderboardEndpoints {
         Optional<Long> delta = request.find(LeaderboardFields.DELTA);
         if (score.isPresent() == delta.isPresent()) {
             return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    LeaderboardFields.SCORE.name(),
-                    "send exactly one of score and delta");
+                    FieldType.INVALID_FIELD, LeaderboardFields.SCORE.name(), "send exactly one of score and delta");
         }
         String leaderboard = request.get(LeaderboardFields.ID);
-        Player player =
-                Player.of(request.tenant(), leaderboard, request.get(LeaderboardFields.USER));
-        ScoreReport report =
-                new ScoreReport(
-                        delta.isPresent(),
-                        delta.or(() -> score).orElseThrow(),
-                        request.find(LeaderboardFields.SUBSCORE));
+        Player player = Player.of(request.tenant(), leaderboard, request.get(LeaderboardFields.USER));
+        ScoreReport report = new ScoreReport(
+                delta.isPresent(), delta.or(() -> score).orElseThrow(), request.find(LeaderboardFields.SUBSCORE));
         ReportScore command = new ReportScore(player, report, SpreadNames.has(request));
         Route route = SpreadNames.routeOf(request, player.user());
         Optional<CommandId> id = request.find(LeaderboardFields.EVENT_ID).map(CommandId::of);
@@ -196,12 +166,8 @@ public final class LeaderboardEndpoints {
         Optional<List<Profile.Text>> metadata = request.find(LeaderboardFields.METADATA);
         if (name.isPresent() || metadata.isPresent()) {
             return Read.good(
-                    new Verb.Intent<>(
-                            route,
-                            PlayerCommand.report(command, id, new Profile.Change(name, metadata))));
+                    new Verb.Intent<>(route, PlayerCommand.report(command, id, new Profile.Change(name, metadata))));
         }
-        return Read.good(
-                new Verb.Intent<>(
-                        route, id.isPresent() ? new ReportEvent(id.get(), command) : command));
+        return Read.good(new Verb.Intent<>(route, id.isPresent() ? new ReportEvent(id.get(), command) : command));
     }
 }

@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** The OpenAPI descriptions of the leaderboard request and response fields. */
 public final class LeaderboardGlossary {
-    public static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    public static final Glossary GLOSSARY = Glossary.of("""
                     around: The entries next to the user, the user included.
                     backend: The engine that keeps the scores: this node, or a Redis server.
                     began_at: The time when the season began.

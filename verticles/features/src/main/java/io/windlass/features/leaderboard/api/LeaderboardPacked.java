@@ -33,28 +33,20 @@ public final class LeaderboardPacked {
 
     /** The wire numbers of the error codes for malformed scores; never reused. */
     private static final Map<String, Integer> CODES =
-            Map.of(
-                    LeaderboardFields.INVALID_ID,
-                    1_110,
-                    UNKNOWN_LEADERBOARD,
-                    1_111,
-                    FieldType.INVALID_FIELD,
-                    1_112);
+            Map.of(LeaderboardFields.INVALID_ID, 1_110, UNKNOWN_LEADERBOARD, 1_111, FieldType.INVALID_FIELD, 1_112);
 
     /** A handle holds the leaderboard's number in these low bits and its slot above them. */
     private static final int NUMBER_BITS = 52;
 
     private static final long NUMBER_MASK = (1L << NUMBER_BITS) - 1;
 
-    public static final List<PackedKind<Leaderboards>> ALL =
-            List.of(
-                    new PackedKind<>(
-                            SCORES,
-                            Endpoint.Scope.SCORE,
-                            ScoreLayout.BYTES,
-                            ResultLayout.BYTES,
-                            PackedScores::open,
-                            LeaderboardPacked::handleOf));
+    public static final List<PackedKind<Leaderboards>> ALL = List.of(new PackedKind<>(
+            SCORES,
+            Endpoint.Scope.SCORE,
+            ScoreLayout.BYTES,
+            ResultLayout.BYTES,
+            PackedScores::open,
+            LeaderboardPacked::handleOf));
 
     private LeaderboardPacked() {}
 
@@ -68,8 +60,7 @@ public final class LeaderboardPacked {
         long number = handle & NUMBER_MASK;
         return number == 0 || number > state.count()
                 ? Optional.empty()
-                : Optional.of(state.leaderboard(number))
-                        .filter(row -> row.tenant() == tenant && !row.isDeleted());
+                : Optional.of(state.leaderboard(number)).filter(row -> row.tenant() == tenant && !row.isDeleted());
     }
 
     /** All error codes, sorted by name. */
@@ -91,10 +82,9 @@ public final class LeaderboardPacked {
     private record FindHandle(int tenant, String id) implements Lookup<Leaderboards, Void> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Void> found) {
-            return new Finding.Found<>(
-                    state.find(Leaderboards.name(tenant, id))
-                            .map(row -> handle(tenant, id, row))
-                            .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
+            return new Finding.Found<>(state.find(Leaderboards.name(tenant, id))
+                    .map(row -> handle(tenant, id, row))
+                    .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
     }
 
@@ -104,10 +94,9 @@ public final class LeaderboardPacked {
             return Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         long slot = Slots.of(tenant, id);
-        return Answer.done(
-                out -> {
-                    out.number("handle", slot << NUMBER_BITS | row.number());
-                    out.number("detail", 0);
-                });
+        return Answer.done(out -> {
+            out.number("handle", slot << NUMBER_BITS | row.number());
+            out.number("detail", 0);
+        });
     }
 }

@@ -22,136 +22,101 @@ final class LeaderboardResults {
     private static final Member NEXT_CURSOR =
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
     private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
-    private static final Member METADATA =
-            Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example())).usually();
+    private static final Member METADATA = Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example()))
+            .usually();
     private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA);
 
-    static final Result LEADERBOARD =
-            Result.of(
-                    ID,
-                    Member.of(LeaderboardFields.OPERATOR),
-                    Member.of(LeaderboardFields.TIE),
-                    Member.of("reset", Shapes.text("0 0 1 * *")).orNull(),
-                    Member.of("opened_at", Shapes.time()),
-                    Member.of(LeaderboardFields.ORDER),
-                    Member.of("time_zone", Shapes.text("UTC")),
-                    Member.of(LeaderboardFields.PARTITION),
-                    Member.of(LeaderboardFields.BACKEND));
+    static final Result LEADERBOARD = Result.of(
+            ID,
+            Member.of(LeaderboardFields.OPERATOR),
+            Member.of(LeaderboardFields.TIE),
+            Member.of("reset", Shapes.text("0 0 1 * *")).orNull(),
+            Member.of("opened_at", Shapes.time()),
+            Member.of(LeaderboardFields.ORDER),
+            Member.of("time_zone", Shapes.text("UTC")),
+            Member.of(LeaderboardFields.PARTITION),
+            Member.of(LeaderboardFields.BACKEND));
 
-    private static final Result LISTED =
-            Result.of(
-                    Stream.concat(
-                                    LEADERBOARD.members().stream(),
-                                    Stream.of(
-                                            SEASON,
-                                            TOTAL,
-                                            Member.of("next_reset_at", Shapes.time()).orNull()))
-                            .toArray(Member[]::new));
+    private static final Result LISTED = Result.of(Stream.concat(
+                    LEADERBOARD.members().stream(),
+                    Stream.of(
+                            SEASON,
+                            TOTAL,
+                            Member.of("next_reset_at", Shapes.time()).orNull()))
+            .toArray(Member[]::new));
 
-    static final Result LEADERBOARDS =
-            Result.of(
-                    Member.of("leaderboards", Shapes.list(LISTED)),
-                    Member.of("next_cursor", Shapes.text("chess")).orNull());
+    static final Result LEADERBOARDS = Result.of(
+            Member.of("leaderboards", Shapes.list(LISTED)),
+            Member.of("next_cursor", Shapes.text("chess")).orNull());
 
     static final Result DELETED = Result.of(ID);
 
     static final Result REMOVED = Result.of(USER);
 
     static final Result ENDED =
-            Result.of(
-                    ID,
-                    SEASON,
-                    Member.of("began_at", Shapes.time()),
-                    Member.of("ended_at", Shapes.time()));
+            Result.of(ID, SEASON, Member.of("began_at", Shapes.time()), Member.of("ended_at", Shapes.time()));
 
     static final Result SCORED =
-            Result.of(
-                    USER,
-                    SCORE,
-                    SUBSCORE,
-                    Member.of("position", Shapes.position()),
-                    RANK.usually());
+            Result.of(USER, SCORE, SUBSCORE, Member.of("position", Shapes.position()), RANK.usually());
 
-    static final Result REVOKED =
-            Result.of(
-                    USER,
-                    SCORE.orNull(),
-                    SUBSCORE.orNull(),
-                    Member.of("position", Shapes.position()).usually(),
-                    RANK.usually());
+    static final Result REVOKED = Result.of(
+            USER,
+            SCORE.orNull(),
+            SUBSCORE.orNull(),
+            Member.of("position", Shapes.position()).usually(),
+            RANK.usually());
 
-    static final Result HISTORY =
-            Result.of(
-                    Member.of(
-                            "entries",
-                            Shapes.list(
-                                    Result.of(
-                                            SCORE,
-                                            SUBSCORE,
-                                            Member.of("position", Shapes.position()),
-                                            Member.of("reported_at", Shapes.time())))),
-                    NEXT_CURSOR);
+    static final Result HISTORY = Result.of(
+            Member.of(
+                    "entries",
+                    Shapes.list(Result.of(
+                            SCORE,
+                            SUBSCORE,
+                            Member.of("position", Shapes.position()),
+                            Member.of("reported_at", Shapes.time())))),
+            NEXT_CURSOR);
 
-    static final Result REVOCATIONS =
-            Result.of(
-                    Member.of(
-                            "entries",
-                            Shapes.list(
-                                    Result.of(
-                                            USER,
-                                            SCORE.orNull(),
-                                            SUBSCORE.orNull(),
-                                            Member.of("lost_score", SCORE.shape()),
-                                            SEASON,
-                                            Member.of("from", Shapes.position()),
-                                            Member.of(LeaderboardFields.REASON),
-                                            Member.of("position", Shapes.position()),
-                                            Member.of("revoked_at", Shapes.time())))),
-                    NEXT_CURSOR);
+    static final Result REVOCATIONS = Result.of(
+            Member.of(
+                    "entries",
+                    Shapes.list(Result.of(
+                            USER,
+                            SCORE.orNull(),
+                            SUBSCORE.orNull(),
+                            Member.of("lost_score", SCORE.shape()),
+                            SEASON,
+                            Member.of("from", Shapes.position()),
+                            Member.of(LeaderboardFields.REASON),
+                            Member.of("position", Shapes.position()),
+                            Member.of("revoked_at", Shapes.time())))),
+            NEXT_CURSOR);
 
-    static final Result SEASONS =
-            Result.of(
-                    ID,
-                    Member.of(
-                            "seasons",
-                            Shapes.list(
-                                    Result.of(
-                                            SEASON,
-                                            TOTAL,
-                                            Member.of("began_at", Shapes.time()),
-                                            Member.of("ended_at", Shapes.time()).orNull()))));
-    static final Result TOP =
-            Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
+    static final Result SEASONS = Result.of(
+            ID,
+            Member.of(
+                    "seasons",
+                    Shapes.list(Result.of(
+                            SEASON,
+                            TOTAL,
+                            Member.of("began_at", Shapes.time()),
+                            Member.of("ended_at", Shapes.time()).orNull()))));
+    static final Result TOP = Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
 
     static final Result STANDING =
-            Result.of(
-                    RANK,
-                    USER,
-                    SCORE,
-                    SUBSCORE,
-                    NAME,
-                    METADATA,
-                    Member.of("percentile", Shapes.whole(0, 50)));
+            Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA, Member.of("percentile", Shapes.whole(0, 50)));
 
     static final Result ENTRIES = Result.of(Member.of("entries", Shapes.list(ENTRY)));
 
     static final Result VIEW =
-            Result.of(
-                    ID,
-                    SEASON,
-                    TOTAL,
-                    Member.of("top", Shapes.list(ENTRY)),
-                    Member.of("around", Shapes.list(ENTRY)));
+            Result.of(ID, SEASON, TOTAL, Member.of("top", Shapes.list(ENTRY)), Member.of("around", Shapes.list(ENTRY)));
 
-    static final List<Result> MESSAGES =
-            List.of(
-                    Result.of(op("top"), Member.of("entries", Shapes.list(ENTRY))),
-                    Result.of(op("rank"), USER, RANK.orNull(), SCORE.orNull(), NAME, METADATA),
-                    Result.of(op("deleted")),
-                    Result.of(op("overtaken"), Member.of("by", Shapes.text(ANY, "u9")), RANK));
+    static final List<Result> MESSAGES = List.of(
+            Result.of(op("top"), Member.of("entries", Shapes.list(ENTRY))),
+            Result.of(op("rank"), USER, RANK.orNull(), SCORE.orNull(), NAME, METADATA),
+            Result.of(op("deleted")),
+            Result.of(op("overtaken"), Member.of("by", Shapes.text(ANY, "u9")), RANK));
 
-    static final List<Answer.Success> DONE_OR_CREATED =
-            List.of(Answer.Success.DONE, Answer.Success.CREATED);
+    static final List<Answer.Success> DONE_OR_CREATED = List.of(Answer.Success.DONE, Answer.Success.CREATED);
 
     private LeaderboardResults() {}
 

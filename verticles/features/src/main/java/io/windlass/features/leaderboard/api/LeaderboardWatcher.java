@@ -41,8 +41,7 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
         List<Document> news = new ArrayList<>();
         if (isFirst
                 ? found.isEmpty()
-                : seen.isPresent()
-                        && !found.map(Leaderboard::number).equals(seen.map(Leaderboard::number))) {
+                : seen.isPresent() && !found.map(Leaderboard::number).equals(seen.map(Leaderboard::number))) {
             news.add(out -> out.text("op", "deleted"));
             top = Optional.empty();
         }
@@ -72,23 +71,20 @@ final class LeaderboardWatcher implements Watcher<Leaderboards> {
     private void look(LeaderboardView view, Leaderboard row, Player who, List<Document> news) {
         Optional<Standing> before = standing;
         standing = view.standing(row, row.member(who));
-        boolean isSame =
-                before.map(Standing::rank).equals(standing.map(Standing::rank))
-                        && before.map(Standing::points).equals(standing.map(Standing::points))
-                        && before.map(Standing::profile).equals(standing.map(Standing::profile));
+        boolean isSame = before.map(Standing::rank).equals(standing.map(Standing::rank))
+                && before.map(Standing::points).equals(standing.map(Standing::points))
+                && before.map(Standing::profile).equals(standing.map(Standing::profile));
         if (isSame) {
             return;
         }
         news.add(rank(who.user(), standing));
-        boolean hasFallen =
-                before.isPresent()
-                        && standing.isPresent()
-                        && standing.get().points().equals(before.get().points())
-                        && standing.get().rank() > before.get().rank();
+        boolean hasFallen = before.isPresent()
+                && standing.isPresent()
+                && standing.get().points().equals(before.get().points())
+                && standing.get().rank() > before.get().rank();
         if (hasFallen) {
             long rank = standing.get().rank();
-            view.overtaker(row, row.member(who), before.get())
-                    .ifPresent(by -> news.add(overtaken(by, rank)));
+            view.overtaker(row, row.member(who), before.get()).ifPresent(by -> news.add(overtaken(by, rank)));
         }
     }
 

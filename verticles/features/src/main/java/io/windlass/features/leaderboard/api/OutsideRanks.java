@@ -29,10 +29,8 @@ import java.util.function.Function;
  * acknowledged, so its answers may lag by that delay.
  */
 final class OutsideRanks {
-    private static final Answer SILENT =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "Redis is not responding or is still catching up: retry later");
+    private static final Answer SILENT = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND, "Redis is not responding or is still catching up: retry later");
 
     private OutsideRanks() {}
 
@@ -63,31 +61,20 @@ final class OutsideRanks {
         int from = asked.request.number(LeaderboardFields.CURSOR, 0);
         Header header = asked.header;
         return later(
-                onRead ->
-                        asked.sets.read(
-                                asked.request.tenant(),
-                                asked.set,
-                                asked.isAscending,
-                                from,
-                                limit,
-                                onRead),
+                onRead -> asked.sets.read(asked.request.tenant(), asked.set, asked.isAscending, from, limit, onRead),
                 (Stretch read) -> {
                     int next = from + read.members().size();
                     boolean isLast = next >= header.total();
-                    return Answer.done(
-                            LeaderboardDocuments.page(header, entries(read), isLast ? 0 : next));
+                    return Answer.done(LeaderboardDocuments.page(header, entries(read), isLast ? 0 : next));
                 });
     }
 
     static Finding<Leaderboards> standing(Asked asked) {
         String user = asked.request.get(LeaderboardFields.USER_PATH);
-        return ofUser(
-                onRead -> asked.around(user, 0, onRead),
-                entries -> {
-                    Entry entry = entries.get(0);
-                    return LeaderboardDocuments.standing(
-                            entry, entry.rank() - 1, asked.header.total());
-                });
+        return ofUser(onRead -> asked.around(user, 0, onRead), entries -> {
+            Entry entry = entries.get(0);
+            return LeaderboardDocuments.standing(entry, entry.rank() - 1, asked.header.total());
+        });
     }
 
     static Finding<Leaderboards> around(Asked asked) {
@@ -104,64 +91,48 @@ final class OutsideRanks {
         int top = request.number(LeaderboardFields.TOP, 10);
         int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
-        return new Finding.Later<>(
-                onAnswer ->
-                        asked.sets.read(
-                                request.tenant(),
-                                asked.set,
-                                asked.isAscending,
-                                0,
-                                top,
-                                highest -> {
-                                    Consumer<Optional<Stretch>> end =
-                                            around ->
-                                                    onAnswer.accept(
-                                                            view(asked.header, highest, around));
-                                    if (highest.isPresent() && user.isPresent()) {
-                                        asked.around(user.get(), each, end);
-                                    } else {
-                                        end.accept(Optional.of(new Stretch(0, 0, List.of())));
-                                    }
-                                }));
+        return new Finding.Later<>(onAnswer ->
+                asked.sets.read(request.tenant(), asked.set, asked.isAscending, 0, top, highest -> {
+                    Consumer<Optional<Stretch>> end = around -> onAnswer.accept(view(asked.header, highest, around));
+                    if (highest.isPresent() && user.isPresent()) {
+                        asked.around(user.get(), each, end);
+                    } else {
+                        end.accept(Optional.of(new Stretch(0, 0, List.of())));
+                    }
+                }));
     }
 
     private static Answer view(Header header, Optional<Stretch> highest, Optional<Stretch> around) {
         return highest.isEmpty() || around.isEmpty()
                 ? SILENT
-                : Answer.done(
-                        LeaderboardDocuments.view(
-                                header, entries(highest.get()), entries(around.get())));
+                : Answer.done(LeaderboardDocuments.view(header, entries(highest.get()), entries(around.get())));
     }
 
     static Finding<Leaderboards> among(Asked asked) {
         List<String> users = asked.request.get(LeaderboardFields.USERS);
         return later(
-                onRead -> asked.sets.find(asked.request.tenant(), asked.set, users, onRead),
-                (List<Member> members) -> {
-                    List<Entry> entries = members.stream().map(one -> entry(0, one)).toList();
+                onRead -> asked.sets.find(asked.request.tenant(), asked.set, users, onRead), (List<Member> members) -> {
+                    List<Entry> entries =
+                            members.stream().map(one -> entry(0, one)).toList();
                     List<Entry> ranked = Entry.fromTheTop(entries, asked.isAscending);
-                    return Answer.done(
-                            out -> out.list("entries", LeaderboardDocuments.entries(ranked)));
+                    return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(ranked)));
                 });
     }
 
     private static Finding<Leaderboards> ofUser(
             Consumer<Consumer<Optional<Stretch>>> question, Function<List<Entry>, Document> body) {
-        return later(
-                question,
-                (Stretch read) -> {
-                    List<Entry> entries = entries(read);
-                    return entries.isEmpty()
-                            ? Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)
-                            : Answer.done(body.apply(entries));
-                });
+        return later(question, (Stretch read) -> {
+            List<Entry> entries = entries(read);
+            return entries.isEmpty()
+                    ? Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)
+                    : Answer.done(body.apply(entries));
+        });
     }
 
     private static <T> Finding<Leaderboards> later(
             Consumer<Consumer<Optional<T>>> question, Function<T, Answer> answer) {
-        return new Finding.Later<>(
-                onAnswer ->
-                        question.accept(read -> onAnswer.accept(read.map(answer).orElse(SILENT))));
+        return new Finding.Later<>(onAnswer ->
+                question.accept(read -> onAnswer.accept(read.map(answer).orElse(SILENT))));
     }
 
     /** Members with equal scores share a rank. */

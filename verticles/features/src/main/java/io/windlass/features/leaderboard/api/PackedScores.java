@@ -62,8 +62,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
 
     @Override
     public int partition(int index, int partitions) {
-        return Slots.partitionIndex(
-                LeaderboardPacked.slot(word(index, ScoreLayout.LEADERBOARD_AT)), partitions);
+        return Slots.partitionIndex(LeaderboardPacked.slot(word(index, ScoreLayout.LEADERBOARD_AT)), partitions);
     }
 
     @Override
@@ -81,8 +80,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     @Override
     public Optional<Event<Leaderboards>> usual(Leaderboards state, int index, Moment moment) {
         return command(state, index) instanceof Read.Good<Command<Leaderboards>> good
-                        && good.value().decide(state, moment)
-                                instanceof Outcome.Logged<Leaderboards> logged
+                        && good.value().decide(state, moment) instanceof Outcome.Logged<Leaderboards> logged
                 ? Optional.of(logged.events().get(0))
                 : Optional.empty();
     }
@@ -95,35 +93,22 @@ final class PackedScores extends PackedBytes<Leaderboards> {
         int flags = u8(bytes(), index * ScoreLayout.BYTES + ScoreLayout.FLAGS_AT);
         boolean isChange = (flags & ScoreLayout.CHANGE) != 0;
         long value = word(index, ScoreLayout.VALUE_AT);
-        if (flags > (ScoreLayout.CHANGE | ScoreLayout.SUB_SCORE)
-                || (isChange && value == Long.MIN_VALUE)) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    "value",
-                    "the delta is out of range or a flag is unknown");
+        if (flags > (ScoreLayout.CHANGE | ScoreLayout.SUB_SCORE) || (isChange && value == Long.MIN_VALUE)) {
+            return Read.bad(FieldType.INVALID_FIELD, "value", "the delta is out of range or a flag is unknown");
         }
         Optional<Board> found = board(state, word(index, ScoreLayout.LEADERBOARD_AT));
         if (found.isEmpty()) {
-            return Read.bad(
-                    LeaderboardPacked.UNKNOWN_LEADERBOARD,
-                    "leaderboard",
-                    "no leaderboard has this handle");
+            return Read.bad(LeaderboardPacked.UNKNOWN_LEADERBOARD, "leaderboard", "no leaderboard has this handle");
         }
         Read<String> user = user(index);
-        return user.then(
-                name -> {
-                    boolean hasSecond = (flags & ScoreLayout.SUB_SCORE) != 0;
-                    Optional<Long> second =
-                            hasSecond
-                                    ? Optional.of(word(index, ScoreLayout.SUB_SCORE_AT))
-                                    : Optional.empty();
-                    Player player = Player.of(caller().tenant(), found.get().id, name);
-                    ReportScore score =
-                            new ReportScore(
-                                    player, new ScoreReport(isChange, value, second), false);
-                    commands[index] = new ReportEvent(id(index), score);
-                    return Read.good(commands[index]);
-                });
+        return user.then(name -> {
+            boolean hasSecond = (flags & ScoreLayout.SUB_SCORE) != 0;
+            Optional<Long> second = hasSecond ? Optional.of(word(index, ScoreLayout.SUB_SCORE_AT)) : Optional.empty();
+            Player player = Player.of(caller().tenant(), found.get().id, name);
+            ReportScore score = new ReportScore(player, new ScoreReport(isChange, value, second), false);
+            commands[index] = new ReportEvent(id(index), score);
+            return Read.good(commands[index]);
+        });
     }
 
     @Override
@@ -135,8 +120,7 @@ final class PackedScores extends PackedBytes<Leaderboards> {
     @Override
     public void answered(int index, Answer answer, boolean replayed) {
         if (answer instanceof Answer.Accepted accepted) {
-            LeaderboardDocuments.Reported told =
-                    LeaderboardDocuments.Reported.of(accepted.document());
+            LeaderboardDocuments.Reported told = LeaderboardDocuments.Reported.of(accepted.document());
             Points points = told.points();
             int flags = replayed ? ResultLayout.REPLAYED : 0;
             noted().done(index, flags, told.moment(), points.first(), points.second());
@@ -149,9 +133,8 @@ final class PackedScores extends PackedBytes<Leaderboards> {
         // Another partition may write the field at any time.
         Optional<Board> known = board;
         if (known.isEmpty() || known.get().handle != handle) {
-            known =
-                    LeaderboardPacked.find(state, caller().tenant(), handle)
-                            .map(row -> new Board(handle, state.idOf(row)));
+            known = LeaderboardPacked.find(state, caller().tenant(), handle)
+                    .map(row -> new Board(handle, state.idOf(row)));
             board = known;
         }
         return known;
@@ -164,13 +147,9 @@ final class PackedScores extends PackedBytes<Leaderboards> {
             return Read.bad(
                     LeaderboardFields.INVALID_ID,
                     "user",
-                    "the user id is longer than "
-                            + ScoreLayout.USER_BYTES_MAX
-                            + " bytes: report it by HTTP");
+                    "the user id is longer than " + ScoreLayout.USER_BYTES_MAX + " bytes: report it by HTTP");
         }
-        byte[] name =
-                Arrays.copyOfRange(
-                        bytes(), at + ScoreLayout.USER_AT, at + ScoreLayout.USER_AT + length);
+        byte[] name = Arrays.copyOfRange(bytes(), at + ScoreLayout.USER_AT, at + ScoreLayout.USER_AT + length);
         return LeaderboardFields.USER.type().read("user", FieldTypes.utf8(name).orElse(""));
     }
 }

@@ -30,86 +30,75 @@ import java.util.stream.Stream;
 
 /** The endpoints that read leaderboards. */
 public final class RankEndpoints {
-    public static final List<Endpoint<Leaderboards>> ALL =
-            List.of(
-                    ask(
-                            204,
-                            "",
-                            "Lists the members of a leaderboard, best first",
-                            List.of(LeaderboardFields.LIMIT, LeaderboardFields.CURSOR),
-                            LeaderboardResults.TOP,
-                            RankEndpoints::top,
-                            OutsideRanks::top,
-                            SpreadRanks::top),
-                    ask(
-                            205,
-                            "/users/{user}",
-                            "Reads the rank of a user",
-                            List.of(LeaderboardFields.USER_PATH),
-                            LeaderboardResults.STANDING,
-                            RankEndpoints::standing,
-                            OutsideRanks::standing,
-                            SpreadRanks::standing),
-                    ask(
-                            206,
-                            "/users/{user}/around",
-                            "Reads the neighbours of a user",
-                            List.of(LeaderboardFields.USER_PATH, LeaderboardFields.SIDE),
-                            LeaderboardResults.ENTRIES,
-                            RankEndpoints::around,
-                            OutsideRanks::around,
-                            SpreadRanks::around),
-                    ask(
-                            207,
-                            "/view",
-                            "Reads the top entries and the entries around a user",
-                            List.of(
-                                    LeaderboardFields.USER_QUERY,
-                                    LeaderboardFields.TOP,
-                                    LeaderboardFields.AROUND),
-                            LeaderboardResults.VIEW,
-                            RankEndpoints::view,
-                            OutsideRanks::view,
-                            SpreadRanks::view),
-                    ask(
-                            208,
-                            Endpoint.Method.POST,
-                            "/members",
-                            "Ranks the given users relative to each other",
-                            List.of(LeaderboardFields.USERS),
-                            LeaderboardResults.ENTRIES,
-                            RankEndpoints::among,
-                            OutsideRanks::among,
-                            SpreadRanks::among),
-                    new Endpoint<>(
-                            209,
-                            Endpoint.Method.GET,
-                            LeaderboardEndpoints.PATH + "/live",
-                            Endpoint.Scope.READ,
-                            "Streams changes to the top ten and to a user's rank",
-                            List.of(LeaderboardFields.ID, LeaderboardFields.USER_QUERY),
-                            Optional.empty(),
-                            new Verb.Watch<>(LeaderboardResults.MESSAGES, RankEndpoints::watching)),
-                    new Endpoint<>(
-                            210,
-                            Endpoint.Method.GET,
-                            LeaderboardEndpoints.PATH + "/seasons",
-                            Endpoint.Scope.READ,
-                            "Lists the seasons of a leaderboard, newest first",
-                            List.of(LeaderboardFields.ID, LeaderboardFields.LIMIT),
-                            Optional.empty(),
-                            new Verb.Ask<>(
-                                    LeaderboardResults.SEASONS,
-                                    request ->
-                                            SpreadNames.has(request)
-                                                    ? SpreadQuery.of(
-                                                            request,
-                                                            Optional.empty(),
-                                                            SpreadRanks.seasons(request))
-                                                    : Read.good(
-                                                            inquiry(
-                                                                    request,
-                                                                    RankEndpoints::seasons)))));
+    public static final List<Endpoint<Leaderboards>> ALL = List.of(
+            ask(
+                    204,
+                    "",
+                    "Lists the members of a leaderboard, best first",
+                    List.of(LeaderboardFields.LIMIT, LeaderboardFields.CURSOR),
+                    LeaderboardResults.TOP,
+                    RankEndpoints::top,
+                    OutsideRanks::top,
+                    SpreadRanks::top),
+            ask(
+                    205,
+                    "/users/{user}",
+                    "Reads the rank of a user",
+                    List.of(LeaderboardFields.USER_PATH),
+                    LeaderboardResults.STANDING,
+                    RankEndpoints::standing,
+                    OutsideRanks::standing,
+                    SpreadRanks::standing),
+            ask(
+                    206,
+                    "/users/{user}/around",
+                    "Reads the neighbours of a user",
+                    List.of(LeaderboardFields.USER_PATH, LeaderboardFields.SIDE),
+                    LeaderboardResults.ENTRIES,
+                    RankEndpoints::around,
+                    OutsideRanks::around,
+                    SpreadRanks::around),
+            ask(
+                    207,
+                    "/view",
+                    "Reads the top entries and the entries around a user",
+                    List.of(LeaderboardFields.USER_QUERY, LeaderboardFields.TOP, LeaderboardFields.AROUND),
+                    LeaderboardResults.VIEW,
+                    RankEndpoints::view,
+                    OutsideRanks::view,
+                    SpreadRanks::view),
+            ask(
+                    208,
+                    Endpoint.Method.POST,
+                    "/members",
+                    "Ranks the given users relative to each other",
+                    List.of(LeaderboardFields.USERS),
+                    LeaderboardResults.ENTRIES,
+                    RankEndpoints::among,
+                    OutsideRanks::among,
+                    SpreadRanks::among),
+            new Endpoint<>(
+                    209,
+                    Endpoint.Method.GET,
+                    LeaderboardEndpoints.PATH + "/live",
+                    Endpoint.Scope.READ,
+                    "Streams changes to the top ten and to a user's rank",
+                    List.of(LeaderboardFields.ID, LeaderboardFields.USER_QUERY),
+                    Optional.empty(),
+                    new Verb.Watch<>(LeaderboardResults.MESSAGES, RankEndpoints::watching)),
+            new Endpoint<>(
+                    210,
+                    Endpoint.Method.GET,
+                    LeaderboardEndpoints.PATH + "/seasons",
+                    Endpoint.Scope.READ,
+                    "Lists the seasons of a leaderboard, newest first",
+                    List.of(LeaderboardFields.ID, LeaderboardFields.LIMIT),
+                    Optional.empty(),
+                    new Verb.Ask<>(
+                            LeaderboardResults.SEASONS,
+                            request -> SpreadNames.has(request)
+                                    ? SpreadQuery.of(request, Optional.empty(), SpreadRanks.seasons(request))
+                                    : Read.good(inquiry(request, RankEndpoints::seasons)))));
 
     private RankEndpoints() {}
 
@@ -136,8 +125,7 @@ public final class RankEndpoints {
             Reader reader,
             Outside outside,
             Function<Request, SpreadQuery.Round<?>> spread) {
-        return ask(
-                number, Endpoint.Method.GET, path, summary, own, result, reader, outside, spread);
+        return ask(number, Endpoint.Method.GET, path, summary, own, result, reader, outside, spread);
     }
 
     private static Endpoint<Leaderboards> ask(
@@ -150,13 +138,10 @@ public final class RankEndpoints {
             Reader reader,
             Outside outside,
             Function<Request, SpreadQuery.Round<?>> spread) {
-        List<Field<?>> fields =
-                Stream.of(
-                                Stream.of(LeaderboardFields.ID),
-                                own.stream(),
-                                Stream.of(LeaderboardFields.SEASON))
-                        .<Field<?>>flatMap(some -> some)
-                        .toList();
+        List<Field<?>> fields = Stream.of(
+                        Stream.of(LeaderboardFields.ID), own.stream(), Stream.of(LeaderboardFields.SEASON))
+                .<Field<?>>flatMap(some -> some)
+                .toList();
         return new Endpoint<>(
                 number,
                 method,
@@ -167,23 +152,13 @@ public final class RankEndpoints {
                 Optional.empty(),
                 new Verb.Ask<>(
                         result,
-                        request ->
-                                SpreadNames.has(request)
-                                        ? SpreadQuery.of(
-                                                request,
-                                                request.find(LeaderboardFields.SEASON),
-                                                spread.apply(request))
-                                        : Read.good(
-                                                inquiry(
-                                                        request,
-                                                        inSeason(request, reader, outside)))));
+                        request -> SpreadNames.has(request)
+                                ? SpreadQuery.of(request, request.find(LeaderboardFields.SEASON), spread.apply(request))
+                                : Read.good(inquiry(request, inSeason(request, reader, outside)))));
     }
 
     private static Verb.Inquiry<Leaderboards> inquiry(Request request, Reader reader) {
-        return inquiry(
-                request,
-                (state, leaderboard) ->
-                        new Finding.Found<>(reader.read(request, state, leaderboard)));
+        return inquiry(request, (state, leaderboard) -> new Finding.Found<>(reader.read(request, state, leaderboard)));
     }
 
     private static Verb.Inquiry<Leaderboards> inquiry(Request request, Finder finder) {
@@ -191,10 +166,9 @@ public final class RankEndpoints {
         String id = request.get(LeaderboardFields.ID);
         return new Verb.Inquiry<>(
                 Route.of(tenant, id),
-                (state, now) ->
-                        state.find(Leaderboards.name(tenant, id))
-                                .map(found -> finder.find(state, found))
-                                .orElse(refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
+                (state, now) -> state.find(Leaderboards.name(tenant, id))
+                        .map(found -> finder.find(state, found))
+                        .orElse(refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
     }
 
     private static Finding<Leaderboards> refused(LeaderboardRejection rejection) {
@@ -203,8 +177,7 @@ public final class RankEndpoints {
 
     private static Finder inSeason(Request request, Reader reader, Outside outside) {
         return (state, now) -> {
-            Optional<Leaderboard> found =
-                    state.inSeason(now, request.find(LeaderboardFields.SEASON));
+            Optional<Leaderboard> found = state.inSeason(now, request.find(LeaderboardFields.SEASON));
             if (found.isEmpty()) {
                 return refused(LeaderboardRejection.SEASON_NOT_FOUND);
             }
@@ -217,12 +190,10 @@ public final class RankEndpoints {
     private static Read<Verb.Watching<Leaderboards>> watching(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
-        Optional<Player> player =
-                request.find(LeaderboardFields.USER_QUERY).map(user -> Player.of(tenant, id, user));
-        return Read.good(
-                new Verb.Watching<>(
-                        inquiry(request, RankEndpoints::mayWatch),
-                        new LeaderboardWatcher(Leaderboards.name(tenant, id), player)));
+        Optional<Player> player = request.find(LeaderboardFields.USER_QUERY).map(user -> Player.of(tenant, id, user));
+        return Read.good(new Verb.Watching<>(
+                inquiry(request, RankEndpoints::mayWatch),
+                new LeaderboardWatcher(Leaderboards.name(tenant, id), player)));
     }
 
     private static Answer mayWatch(Request request, Leaderboards state, Leaderboard leaderboard) {
@@ -233,13 +204,9 @@ public final class RankEndpoints {
 
     private static Answer seasons(Request request, Leaderboards state, Leaderboard leaderboard) {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        List<Document> seasons =
-                state.seasons(leaderboard, limit).stream()
-                        .map(
-                                season ->
-                                        LeaderboardDocuments.season(
-                                                season, state.size(leaderboard, season)))
-                        .toList();
+        List<Document> seasons = state.seasons(leaderboard, limit).stream()
+                .map(season -> LeaderboardDocuments.season(season, state.size(leaderboard, season)))
+                .toList();
         return Answer.done(LeaderboardDocuments.seasons(state.idOf(leaderboard), seasons));
     }
 
@@ -249,8 +216,7 @@ public final class RankEndpoints {
         Header header = Header.of(state, leaderboard);
         List<Entry> entries = state.view().read(leaderboard, from, limit);
         int next = from + entries.size();
-        return Answer.done(
-                LeaderboardDocuments.page(header, entries, next >= header.total() ? 0 : next));
+        return Answer.done(LeaderboardDocuments.page(header, entries, next >= header.total() ? 0 : next));
     }
 
     private static Answer standing(Request request, Leaderboards state, Leaderboard leaderboard) {
@@ -269,42 +235,30 @@ public final class RankEndpoints {
             return Answer.rejected(LeaderboardRejection.USER_NOT_RANKED);
         }
         List<Entry> entries =
-                state.view()
-                        .around(
-                                leaderboard,
-                                place.getAsInt(),
-                                request.number(LeaderboardFields.SIDE, 4));
+                state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.SIDE, 4));
         return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(entries)));
     }
 
     /** A user without a score gets the top entries but no neighbours. */
     private static Answer view(Request request, Leaderboards state, Leaderboard leaderboard) {
-        List<Entry> top =
-                state.view().read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
+        List<Entry> top = state.view().read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
         OptionalInt place = place(request, LeaderboardFields.USER_QUERY, state, leaderboard);
-        List<Entry> around =
-                place.isEmpty()
-                        ? List.of()
-                        : state.view()
-                                .around(
-                                        leaderboard,
-                                        place.getAsInt(),
-                                        request.number(LeaderboardFields.AROUND, 4));
+        List<Entry> around = place.isEmpty()
+                ? List.of()
+                : state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.AROUND, 4));
         return Answer.done(LeaderboardDocuments.view(Header.of(state, leaderboard), top, around));
     }
 
     private static Answer among(Request request, Leaderboards state, Leaderboard leaderboard) {
         String id = request.get(LeaderboardFields.ID);
-        List<Id128> members =
-                request.get(LeaderboardFields.USERS).stream()
-                        .map(user -> leaderboard.member(Player.of(request.tenant(), id, user)))
-                        .toList();
+        List<Id128> members = request.get(LeaderboardFields.USERS).stream()
+                .map(user -> leaderboard.member(Player.of(request.tenant(), id, user)))
+                .toList();
         List<Entry> entries = state.view().among(leaderboard, members);
         return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(entries)));
     }
 
-    private static OptionalInt place(
-            Request request, Field<String> user, Leaderboards state, Leaderboard leaderboard) {
+    private static OptionalInt place(Request request, Field<String> user, Leaderboards state, Leaderboard leaderboard) {
         Optional<String> name = request.find(user);
         return name.isEmpty()
                 ? OptionalInt.empty()
@@ -312,9 +266,6 @@ public final class RankEndpoints {
                         .place(
                                 leaderboard,
                                 leaderboard.member(
-                                        Player.of(
-                                                request.tenant(),
-                                                request.get(LeaderboardFields.ID),
-                                                name.get())));
+                                        Player.of(request.tenant(), request.get(LeaderboardFields.ID), name.get())));
     }
 }

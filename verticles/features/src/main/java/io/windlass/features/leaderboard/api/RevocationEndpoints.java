@@ -15,51 +15,44 @@ import java.util.Optional;
 
 /** The endpoints that list and revoke a cheater's scores, and list past revocations. */
 public final class RevocationEndpoints {
-    public static final List<Endpoint<Leaderboards>> ALL =
-            List.of(
-                    new Endpoint<>(
-                            211,
-                            Endpoint.Method.POST,
-                            LeaderboardEndpoints.PATH + "/users/{user}/revoke",
-                            Endpoint.Scope.OPERATE,
-                            "Revokes a user's scores from a log position onwards",
-                            List.of(
-                                    LeaderboardFields.ID,
-                                    LeaderboardFields.USER_PATH,
-                                    LeaderboardFields.FROM,
-                                    LeaderboardFields.REASON,
-                                    LeaderboardFields.SEASON),
-                            Optional.empty(),
-                            new Verb.Prepare<>(
-                                    LeaderboardResults.REVOKED, RevocationEndpoints::revoke)),
-                    new Endpoint<>(
-                            212,
-                            Endpoint.Method.GET,
-                            LeaderboardEndpoints.PATH + "/revocations",
-                            Endpoint.Scope.OPERATE,
-                            "Lists revocations with their reasons, newest first",
-                            List.of(
-                                    LeaderboardFields.ID,
-                                    LeaderboardFields.LIMIT,
-                                    LeaderboardFields.CURSOR),
-                            Optional.empty(),
-                            new Verb.Ask<>(
-                                    LeaderboardResults.REVOCATIONS, RevocationEndpoints::list)),
-                    new Endpoint<>(
-                            219,
-                            Endpoint.Method.GET,
-                            LeaderboardEndpoints.PATH + "/users/{user}/history",
-                            Endpoint.Scope.OPERATE,
-                            "Lists the reports that changed a user's score, newest first",
-                            List.of(
-                                    LeaderboardFields.ID,
-                                    LeaderboardFields.USER_PATH,
-                                    LeaderboardFields.SEASON,
-                                    LeaderboardFields.LIMIT,
-                                    LeaderboardFields.CURSOR),
-                            Optional.empty(),
-                            new Verb.Ask<>(
-                                    LeaderboardResults.HISTORY, RevocationEndpoints::history)));
+    public static final List<Endpoint<Leaderboards>> ALL = List.of(
+            new Endpoint<>(
+                    211,
+                    Endpoint.Method.POST,
+                    LeaderboardEndpoints.PATH + "/users/{user}/revoke",
+                    Endpoint.Scope.OPERATE,
+                    "Revokes a user's scores from a log position onwards",
+                    List.of(
+                            LeaderboardFields.ID,
+                            LeaderboardFields.USER_PATH,
+                            LeaderboardFields.FROM,
+                            LeaderboardFields.REASON,
+                            LeaderboardFields.SEASON),
+                    Optional.empty(),
+                    new Verb.Prepare<>(LeaderboardResults.REVOKED, RevocationEndpoints::revoke)),
+            new Endpoint<>(
+                    212,
+                    Endpoint.Method.GET,
+                    LeaderboardEndpoints.PATH + "/revocations",
+                    Endpoint.Scope.OPERATE,
+                    "Lists revocations with their reasons, newest first",
+                    List.of(LeaderboardFields.ID, LeaderboardFields.LIMIT, LeaderboardFields.CURSOR),
+                    Optional.empty(),
+                    new Verb.Ask<>(LeaderboardResults.REVOCATIONS, RevocationEndpoints::list)),
+            new Endpoint<>(
+                    219,
+                    Endpoint.Method.GET,
+                    LeaderboardEndpoints.PATH + "/users/{user}/history",
+                    Endpoint.Scope.OPERATE,
+                    "Lists the reports that changed a user's score, newest first",
+                    List.of(
+                            LeaderboardFields.ID,
+                            LeaderboardFields.USER_PATH,
+                            LeaderboardFields.SEASON,
+                            LeaderboardFields.LIMIT,
+                            LeaderboardFields.CURSOR),
+                    Optional.empty(),
+                    new Verb.Ask<>(LeaderboardResults.HISTORY, RevocationEndpoints::history)));
 
     private RevocationEndpoints() {}
 
@@ -67,26 +60,22 @@ public final class RevocationEndpoints {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
         Route route = SpreadNames.routeOf(request, request.get(LeaderboardFields.USER_PATH));
-        ScoreHistory history =
-                new ScoreHistory(
-                        Player.of(tenant, id, request.get(LeaderboardFields.USER_PATH)),
-                        request.find(LeaderboardFields.SEASON),
-                        request.get(LeaderboardFields.FROM),
-                        request.get(LeaderboardFields.REASON));
-        return Read.good(
-                new Verb.Preparation<>(
-                        new Verb.Inquiry<>(route, history),
-                        () -> new Verb.Intent<>(route, history.command())));
+        ScoreHistory history = new ScoreHistory(
+                Player.of(tenant, id, request.get(LeaderboardFields.USER_PATH)),
+                request.find(LeaderboardFields.SEASON),
+                request.get(LeaderboardFields.FROM),
+                request.get(LeaderboardFields.REASON));
+        return Read.good(new Verb.Preparation<>(
+                new Verb.Inquiry<>(route, history), () -> new Verb.Intent<>(route, history.command())));
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> history(Request request) {
         String user = request.get(LeaderboardFields.USER_PATH);
-        ScoreHistory.Page page =
-                new ScoreHistory.Page(
-                        Player.of(request.tenant(), request.get(LeaderboardFields.ID), user),
-                        request.find(LeaderboardFields.SEASON),
-                        request.find(LeaderboardFields.CURSOR).orElse(0L),
-                        request.number(LeaderboardFields.LIMIT, 100));
+        ScoreHistory.Page page = new ScoreHistory.Page(
+                Player.of(request.tenant(), request.get(LeaderboardFields.ID), user),
+                request.find(LeaderboardFields.SEASON),
+                request.find(LeaderboardFields.CURSOR).orElse(0L),
+                request.number(LeaderboardFields.LIMIT, 100));
         return Read.good(new Verb.Inquiry<>(SpreadNames.routeOf(request, user), page));
     }
 

@@ -57,25 +57,19 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
         return Optional.of(page());
     }
 
-    private record Follow(Id128 leaderboard, long most)
-            implements Lookup<Leaderboards, List<Found>> {
+    private record Follow(Id128 leaderboard, long most) implements Lookup<Leaderboards, List<Found>> {
         @Override
-        public Finding<Leaderboards> ask(
-                Leaderboards state, Moment now, Consumer<List<Found>> found) {
+        public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<List<Found>> found) {
             return state.find(leaderboard)
                     .map(row -> read(row.revokedAt(), new ArrayList<>(), found))
-                    .orElse(
-                            new Finding.Found<>(
-                                    Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
+                    .orElse(new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
 
-        private Finding<Leaderboards> read(
-                long sequence, List<Found> all, Consumer<List<Found>> found) {
-            Supplier<Answer> end =
-                    () -> {
-                        found.accept(all);
-                        return Answer.done(out -> {});
-                    };
+        private Finding<Leaderboards> read(long sequence, List<Found> all, Consumer<List<Found>> found) {
+            Supplier<Answer> end = () -> {
+                found.accept(all);
+                return Answer.done(out -> {});
+            };
             if (sequence == 0 || all.size() == most) {
                 return new Finding.Found<>(end.get());
             }
@@ -92,16 +86,16 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
 
     private Answer page() {
         long next = from + limit;
-        List<Document> entries = all.stream().skip(from).limit(limit).map(Found::document).toList();
+        List<Document> entries =
+                all.stream().skip(from).limit(limit).map(Found::document).toList();
         boolean isLast = all.size() <= next;
-        return Answer.done(
-                out -> {
-                    out.list("entries", entries);
-                    if (isLast) {
-                        out.absent("next_cursor");
-                    } else {
-                        out.text("next_cursor", Long.toString(next));
-                    }
-                });
+        return Answer.done(out -> {
+            out.list("entries", entries);
+            if (isLast) {
+                out.absent("next_cursor");
+            } else {
+                out.text("next_cursor", Long.toString(next));
+            }
+        });
     }
 }

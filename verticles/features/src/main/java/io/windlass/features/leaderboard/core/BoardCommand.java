@@ -53,17 +53,11 @@ public sealed interface BoardCommand extends LeaderboardCommand {
     /** Logs a change of the schedule, unless a spread leaderboard is about to reset. */
     private static Outcome<Leaderboards> rescheduled(
             BoardCommand command, Leaderboard row, long endNanos, Moment moment, BoardEvent event) {
-        boolean isNear =
-                LongStream.of(row.endsAtNanos(), endNanos)
-                        .anyMatch(
-                                end ->
-                                        end != Leaderboard.NEVER
-                                                && end - moment.timeNanos() < RESET_MARGIN_NANOS);
+        boolean isNear = LongStream.of(row.endsAtNanos(), endNanos)
+                .anyMatch(end -> end != Leaderboard.NEVER && end - moment.timeNanos() < RESET_MARGIN_NANOS);
         return command.spread() == OpenLeaderboard.NEXT && isNear
-                ? Outcome.answered(
-                        new Unavailable(
-                                Unavailable.Reason.STARTING,
-                                "the leaderboard is about to reset: retry in five seconds"))
+                ? Outcome.answered(new Unavailable(
+                        Unavailable.Reason.STARTING, "the leaderboard is about to reset: retry in five seconds"))
                 : Outcome.logged(event);
     }
 
@@ -74,8 +68,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
      * @param zone the time zone of the resets
      */
     @Message(value = 0x020A, format = 3)
-    record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone)
-            implements LeaderboardCommand {
+    record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone) implements LeaderboardCommand {
         /** This command, or one that every release knows if that says the same. */
         public Command<Leaderboards> inOldestFormat() {
             return isAscending || !zone.equals(Cron.UTC) ? this : opening;
@@ -92,10 +85,9 @@ public sealed interface BoardCommand extends LeaderboardCommand {
                     state,
                     isAscending,
                     zone,
-                    numbered ->
-                            new BoardEvent.LeaderboardCreated(
-                                    Cron.end(opening.reset(), zone, moment.timeNanos()),
-                                    new CreateLeaderboard(numbered, isAscending, zone)));
+                    numbered -> new BoardEvent.LeaderboardCreated(
+                            Cron.end(opening.reset(), zone, moment.timeNanos()),
+                            new CreateLeaderboard(numbered, isAscending, zone)));
         }
     }
 
@@ -116,8 +108,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
             implements BoardCommand, Edit<Leaderboards> {
         @Override
         public Optional<Document> edited(Leaderboards state) {
-            return state.find(Leaderboards.name(tenant, id))
-                    .map(row -> LeaderboardDocuments.leaderboard(state, row));
+            return state.find(Leaderboards.name(tenant, id)).map(row -> LeaderboardDocuments.leaderboard(state, row));
         }
 
         @Override
@@ -128,16 +119,10 @@ public sealed interface BoardCommand extends LeaderboardCommand {
             String oldReset = state.resetOf(row);
             String oldZone = state.lifecycle().zoneOf(row);
             if (reset.orElse(oldReset).equals(oldReset) && zone.orElse(oldZone).equals(oldZone)) {
-                return Outcome.logged(
-                        new BoardEvent.LeaderboardChanged(row.number(), row.endsAtNanos(), this));
+                return Outcome.logged(new BoardEvent.LeaderboardChanged(row.number(), row.endsAtNanos(), this));
             }
             long end = Cron.end(reset.orElse(oldReset), zone.orElse(oldZone), moment.timeNanos());
-            return rescheduled(
-                    this,
-                    row,
-                    end,
-                    moment,
-                    new BoardEvent.LeaderboardChanged(row.number(), end, this));
+            return rescheduled(this, row, end, moment, new BoardEvent.LeaderboardChanged(row.number(), end, this));
         }
     }
 
@@ -187,11 +172,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
             long ended = season >= current && state.hasRoomForSeason() ? row.season() : 0;
             long end = state.lifecycle().nextEnd(row, moment);
             return rescheduled(
-                    this,
-                    row,
-                    end,
-                    moment,
-                    new BoardEvent.SeasonEnded(row.number(), ended, end, Optional.of(this)));
+                    this, row, end, moment, new BoardEvent.SeasonEnded(row.number(), ended, end, Optional.of(this)));
         }
 
         Answer answer(Leaderboards state, Leaderboard row) {

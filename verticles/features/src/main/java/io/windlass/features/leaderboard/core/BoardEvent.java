@@ -19,8 +19,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             Lifecycle lifecycle = state.lifecycle();
-            Leaderboard row =
-                    lifecycle.open(cause.opening(), cause.isAscending(), endsAtNanos, moment);
+            Leaderboard row = lifecycle.open(cause.opening(), cause.isAscending(), endsAtNanos, moment);
             lifecycle.setZone(row, cause.zone());
         }
 
@@ -32,18 +31,14 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
     /** Settings were changed, and the current season ends at {@code endsAtNanos}. */
     @Message(value = 0x0289, format = 3)
-    record LeaderboardChanged(
-            long leaderboard, long endsAtNanos, BoardCommand.ChangeLeaderboard cause)
+    record LeaderboardChanged(long leaderboard, long endsAtNanos, BoardCommand.ChangeLeaderboard cause)
             implements BoardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             Leaderboard row = state.leaderboard(leaderboard);
             Leaderboard.Rules old = row.rules();
-            Leaderboard.Rules rules =
-                    new Leaderboard.Rules(
-                            cause.operator().orElse(old.operator()),
-                            cause.tie().orElse(old.tie()),
-                            old.by());
+            Leaderboard.Rules rules = new Leaderboard.Rules(
+                    cause.operator().orElse(old.operator()), cause.tie().orElse(old.tie()), old.by());
             Lifecycle lifecycle = state.lifecycle();
             lifecycle.put(row.with(rules), cause.reset().orElse(state.resetOf(row)), endsAtNanos);
             cause.zone().ifPresent(zone -> lifecycle.setZone(row, zone));
@@ -52,8 +47,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
         @Override
         public Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(
-                    LeaderboardDocuments.leaderboard(state, state.leaderboard(leaderboard)));
+            return Answer.done(LeaderboardDocuments.leaderboard(state, state.leaderboard(leaderboard)));
         }
     }
 
@@ -87,11 +81,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
      * @param request empty if the schedule ended it
      */
     @Message(value = 0x028B, format = 3)
-    record SeasonEnded(
-            long leaderboard,
-            long season,
-            long endsAtNanos,
-            Optional<BoardCommand.EndSeason> request)
+    record SeasonEnded(long leaderboard, long season, long endsAtNanos, Optional<BoardCommand.EndSeason> request)
             implements BoardEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {

@@ -15,23 +15,18 @@ import java.util.Optional;
  * @param season the number of the season
  */
 @Message(value = 0x0206, format = 1)
-record CloseSeason(@Width(4) long leaderboard, @Width(4) long season)
-        implements LeaderboardCommand {
+record CloseSeason(@Width(4) long leaderboard, @Width(4) long season) implements LeaderboardCommand {
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         Leaderboard row = state.leaderboard(leaderboard);
-        boolean isDue =
-                row.season() == season
-                        && row.endsAtNanos() != Leaderboard.NEVER
-                        && row.endsAtNanos() <= moment.timeNanos()
-                        && state.hasRoomForSeason();
+        boolean isDue = row.season() == season
+                && row.endsAtNanos() != Leaderboard.NEVER
+                && row.endsAtNanos() <= moment.timeNanos()
+                && state.hasRoomForSeason();
         return isDue
                 ? Outcome.preferring(
                         new BoardEvent.SeasonEnded(
-                                leaderboard,
-                                season,
-                                state.lifecycle().nextEnd(row, moment),
-                                Optional.empty()),
+                                leaderboard, season, state.lifecycle().nextEnd(row, moment), Optional.empty()),
                         new SeasonClosed(this))
                 : Outcome.answered(Answer.done(out -> {}));
     }

@@ -79,14 +79,10 @@ record Cron(long minutes, long hours, long days, long months, long weekdays, boo
         for (OptionalLong local = after(epochNanos + offset * NANOS_PER_SECOND);
                 local.isPresent();
                 local = after(local.getAsLong())) {
-            LocalDateTime time =
-                    LocalDateTime.ofEpochSecond(
-                            local.getAsLong() / NANOS_PER_SECOND, 0, ZoneOffset.UTC);
+            LocalDateTime time = LocalDateTime.ofEpochSecond(local.getAsLong() / NANOS_PER_SECOND, 0, ZoneOffset.UTC);
             List<ZoneOffset> offsets = rules.getValidOffsets(time);
             long second =
-                    offsets.isEmpty()
-                            ? rules.getTransition(time).toEpochSecond()
-                            : time.toEpochSecond(offsets.get(0));
+                    offsets.isEmpty() ? rules.getTransition(time).toEpochSecond() : time.toEpochSecond(offsets.get(0));
             if (second * NANOS_PER_SECOND > epochNanos) {
                 return OptionalLong.of(second * NANOS_PER_SECOND);
             }
@@ -96,17 +92,13 @@ record Cron(long minutes, long hours, long days, long months, long weekdays, boo
 
     /** Returns the first match in UTC after {@code epochNanos}, in epoch nanoseconds, if any. */
     OptionalLong after(long epochNanos) {
-        LocalDateTime from =
-                LocalDateTime.ofEpochSecond(epochNanos / NANOS_PER_SECOND, 0, ZoneOffset.UTC)
-                        .plusMinutes(1)
-                        .withSecond(0);
+        LocalDateTime from = LocalDateTime.ofEpochSecond(epochNanos / NANOS_PER_SECOND, 0, ZoneOffset.UTC)
+                .plusMinutes(1)
+                .withSecond(0);
         LocalDate first = from.toLocalDate();
         for (int i = 0; i < DAYS_MAX; i++) {
             LocalDate day = first.plusDays(i);
-            int minute =
-                    isOn(day)
-                            ? minuteFrom(i == 0 ? from.getHour() * 60 + from.getMinute() : 0)
-                            : -1;
+            int minute = isOn(day) ? minuteFrom(i == 0 ? from.getHour() * 60 + from.getMinute() : 0) : -1;
             if (minute >= 0) {
                 long second = day.toEpochDay() * 86_400 + minute * 60L;
                 return OptionalLong.of(second * NANOS_PER_SECOND);

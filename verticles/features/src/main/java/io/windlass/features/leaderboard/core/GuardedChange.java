@@ -22,8 +22,7 @@ import java.util.OptionalInt;
  * @param expected members of the same leaderboard
  */
 @Message(value = 0x0208, format = 2)
-public record GuardedChange(MemberChange change, List<Expected> expected)
-        implements LeaderboardCommand {
+public record GuardedChange(MemberChange change, List<Expected> expected) implements LeaderboardCommand {
     /**
      * The expected score of a member.
      *
@@ -49,10 +48,7 @@ public record GuardedChange(MemberChange change, List<Expected> expected)
             Player player = Player.of(change.tenant(), change.leaderboard(), source.text());
             boolean hasPoints = source.u8() != 0;
             return new Expected(
-                    player,
-                    hasPoints
-                            ? Optional.of(new Points(source.u64(), source.u64()))
-                            : Optional.empty());
+                    player, hasPoints ? Optional.of(new Points(source.u64(), source.u64())) : Optional.empty());
         }
     }
 
@@ -87,10 +83,7 @@ public record GuardedChange(MemberChange change, List<Expected> expected)
     }
 
     public static GuardedChange read(Source source) {
-        MemberChange change =
-                source.u16() == PutScores.NUMBER
-                        ? PutScores.read(source)
-                        : RemoveMembers.read(source);
+        MemberChange change = source.u16() == PutScores.NUMBER ? PutScores.read(source) : RemoveMembers.read(source);
         int count = source.u32();
         List<Expected> expected = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

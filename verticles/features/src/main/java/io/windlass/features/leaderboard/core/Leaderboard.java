@@ -131,16 +131,7 @@ public record Leaderboard(
     /** Returns a copy with another schedule. */
     Leaderboard resetting(long reference, long endNanos) {
         return new Leaderboard(
-                number,
-                tenant,
-                rules,
-                openedAtNanos,
-                idReference,
-                season,
-                endNanos,
-                reference,
-                revokedAt,
-                flags);
+                number, tenant, rules, openedAtNanos, idReference, season, endNanos, reference, revokedAt, flags);
     }
 
     /** Returns a deleted copy, whose season never ends. */
@@ -204,12 +195,11 @@ public record Leaderboard(
         @Override
         public void write(Leaderboard row, long[] words, int at) {
             words[at] = row.number;
-            words[at + 1] =
-                    Integer.toUnsignedLong(row.tenant) << 32
-                            | (long) row.flags << FLAGS_SHIFT
-                            | (long) row.rules.by.code() << BY_SHIFT
-                            | row.rules.operator.code() << 8
-                            | row.rules.tie.code();
+            words[at + 1] = Integer.toUnsignedLong(row.tenant) << 32
+                    | (long) row.flags << FLAGS_SHIFT
+                    | (long) row.rules.by.code() << BY_SHIFT
+                    | row.rules.operator.code() << 8
+                    | row.rules.tie.code();
             words[at + 2] = row.openedAtNanos;
             words[at + 3] = row.idReference;
             words[at + SEASON] = row.season;
@@ -221,11 +211,10 @@ public record Leaderboard(
         @Override
         public Leaderboard read(long[] words, int at) {
             long packed = words[at + 1];
-            Rules rules =
-                    new Rules(
-                            Operator.CODES.get((int) packed >>> 8 & 0xFF),
-                            Tie.CODES.get((int) packed & 0xFF),
-                            RankedBy.CODES.get((int) packed >>> BY_SHIFT & 0xFF));
+            Rules rules = new Rules(
+                    Operator.CODES.get((int) packed >>> 8 & 0xFF),
+                    Tie.CODES.get((int) packed & 0xFF),
+                    RankedBy.CODES.get((int) packed >>> BY_SHIFT & 0xFF));
             return new Leaderboard(
                     words[at],
                     (int) (packed >>> 32),

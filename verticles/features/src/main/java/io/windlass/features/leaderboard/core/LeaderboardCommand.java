@@ -22,8 +22,7 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 WinnersCommand {
     /** The event that deletes a leaderboard which is not spread. */
     static Event<Leaderboards> deletion(Leaderboard row, String id) {
-        return new BoardEvent.LeaderboardDeleted(
-                row.number(), new BoardCommand.DeleteLeaderboard(row.tenant(), id, 0));
+        return new BoardEvent.LeaderboardDeleted(row.number(), new BoardCommand.DeleteLeaderboard(row.tenant(), id, 0));
     }
 
     /** A refusal. */

@@ -55,18 +55,12 @@ public final class LeaderboardDocuments {
         String id = state.idOf(row);
         List<Notice> notices = new ArrayList<>();
         for (Season season : state.seasons(row, Integer.MAX_VALUE)) {
-            Document data =
-                    out -> {
-                        out.text("leaderboard", id);
-                        out.number("season", season.ordinal());
-                        out.flag("deleted", true);
-                    };
-            notices.add(
-                    new Notice(
-                            row.tenant(),
-                            id + "/",
-                            data,
-                            Optional.of(Notice.Score.drop(set(id, season)))));
+            Document data = out -> {
+                out.text("leaderboard", id);
+                out.number("season", season.ordinal());
+                out.flag("deleted", true);
+            };
+            notices.add(new Notice(row.tenant(), id + "/", data, Optional.of(Notice.Score.drop(set(id, season)))));
         }
         return notices;
     }
@@ -155,16 +149,9 @@ public final class LeaderboardDocuments {
                 out -> {
                     out.text("leaderboard", leaderboard);
                     out.number("season", season.ordinal());
-                    held(
-                            out,
-                            player.user(),
-                            points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
+                    held(out, player.user(), points.map(has -> new Held(has, 1)).orElse(Held.NOTHING));
                 },
-                Optional.of(
-                        new Notice.Score(
-                                set(leaderboard, season),
-                                player.user(),
-                                points.map(Points::first))));
+                Optional.of(new Notice.Score(set(leaderboard, season), player.user(), points.map(Points::first))));
     }
 
     /**

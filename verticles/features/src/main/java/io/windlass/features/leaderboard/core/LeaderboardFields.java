@@ -31,84 +31,52 @@ public final class LeaderboardFields {
     private static final FieldType<Map<String, String>> TEXTS = FieldTypes.texts(16, 512);
 
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
-    private static final FieldType<Long> SCORE_TYPE =
-            FieldTypes.whole(Long.MIN_VALUE, Long.MAX_VALUE);
+    private static final FieldType<Long> SCORE_TYPE = FieldTypes.whole(Long.MIN_VALUE, Long.MAX_VALUE);
 
     public static final Field<String> NEW_ID = Field.body("id", ID_TYPE, "chess");
     public static final Field<Operator> OPERATOR =
-            Field.optional(
-                    "operator",
-                    FieldTypes.choice(List.of(Operator.values()), Operator::word),
-                    "incr");
+            Field.optional("operator", FieldTypes.choice(List.of(Operator.values()), Operator::word), "incr");
     public static final Field<Tie> TIE =
             Field.optional("tie", FieldTypes.choice(List.of(Tie.values()), Tie::word), "first");
 
-    public static final Field<String> RESET =
-            Field.optional(
-                    "reset",
-                    new Clearable<>(LeaderboardFields::reset, "", "string", RESET_CHARS_MAX),
-                    "0 0 1 * *");
+    public static final Field<String> RESET = Field.optional(
+            "reset", new Clearable<>(LeaderboardFields::reset, "", "string", RESET_CHARS_MAX), "0 0 1 * *");
 
-    public static final Field<String> TIME_ZONE =
-            Field.optional(
-                    "time_zone",
-                    new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0),
-                    "Europe/Berlin");
+    public static final Field<String> TIME_ZONE = Field.optional(
+            "time_zone", new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0), "Europe/Berlin");
 
     /** The time zone of a leaderboard that names none. */
     public static final String USUAL_ZONE = Cron.UTC;
 
     /** Whether the lowest score wins. */
-    public static final Field<Boolean> ORDER =
-            Field.optional(
-                    "order",
-                    FieldTypes.choice(
-                            List.of(false, true), isAscending -> isAscending ? "asc" : "desc"),
-                    "desc");
+    public static final Field<Boolean> ORDER = Field.optional(
+            "order", FieldTypes.choice(List.of(false, true), isAscending -> isAscending ? "asc" : "desc"), "desc");
 
     public static final Malformed TIE_NOT_SHARED =
-            new Malformed(
-                    FieldType.INVALID_FIELD,
-                    TIE.name(),
-                    "partition hash and backend redis need tie shared");
+            new Malformed(FieldType.INVALID_FIELD, TIE.name(), "partition hash and backend redis need tie shared");
 
-    public static final Field<String> NAME =
-            Field.optional(
-                    "name",
-                    new Clearable<>(
-                            FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX),
-                    "Ann");
-    public static final Field<List<Profile.Text>> METADATA =
-            Field.optional(
-                    "metadata",
-                    new Clearable<>(LeaderboardFields::metadata, List.of(), "object", 0),
-                    "{\"car\":\"red\"}");
+    public static final Field<String> NAME = Field.optional(
+            "name", new Clearable<>(FieldTypes.words(NAME_CHARS_MAX)::read, "", "string", NAME_CHARS_MAX), "Ann");
+    public static final Field<List<Profile.Text>> METADATA = Field.optional(
+            "metadata", new Clearable<>(LeaderboardFields::metadata, List.of(), "object", 0), "{\"car\":\"red\"}");
     public static final Field<String> PREFIX = Field.optionalQuery("prefix", ID_TYPE, "c");
 
     /** The cursor of the list of leaderboards: the last id of the page before. */
     public static final Field<String> AFTER = Field.optionalQuery("cursor", ID_TYPE, "a");
 
-    public static final Field<Long> SEASON_PATH =
-            Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
+    public static final Field<Long> SEASON_PATH = Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
 
     /** Whether members are distributed over all partitions by the hash of the user id. */
-    public static final Field<Boolean> PARTITION =
-            Field.optional(
-                    "partition",
-                    FieldTypes.choice(
-                            List.of(false, true), isSpread -> isSpread ? "hash" : "single"),
-                    "single");
+    public static final Field<Boolean> PARTITION = Field.optional(
+            "partition", FieldTypes.choice(List.of(false, true), isSpread -> isSpread ? "hash" : "single"), "single");
 
     /** Whether an external engine computes the ranks. */
-    public static final Field<Boolean> BACKEND =
-            Field.optional(
-                    "backend",
-                    FieldTypes.choice(
-                            List.of(false, true), isOutside -> isOutside ? "redis" : "embedded"),
-                    "embedded");
+    public static final Field<Boolean> BACKEND = Field.optional(
+            "backend",
+            FieldTypes.choice(List.of(false, true), isOutside -> isOutside ? "redis" : "embedded"),
+            "embedded");
 
-    public static final Field<Long> SEASON =
-            Field.optionalQuery("season", FieldTypes.digits(1, 1 << 24), "1");
+    public static final Field<Long> SEASON = Field.optionalQuery("season", FieldTypes.digits(1, 1 << 24), "1");
 
     public static final Field<String> ID = Field.path("id", ID_TYPE, "chess");
     public static final Field<String> USER = Field.body("user", ID_TYPE, "u1");
@@ -124,16 +92,11 @@ public final class LeaderboardFields {
     public static final Field<String> MEMBER = Field.body("member", ID_TYPE, "u1");
     public static final Field<String> USER_PATH = Field.path("user", ID_TYPE, "u1");
     public static final Field<String> USER_QUERY = Field.optionalQuery("user", ID_TYPE, "u1");
-    public static final Field<Long> LIMIT =
-            Field.optionalQuery("limit", FieldTypes.digits(1, LIMIT_MAX), "10");
-    public static final Field<Long> CURSOR =
-            Field.optionalQuery("cursor", FieldTypes.cursor(), "10");
-    public static final Field<Long> SIDE =
-            Field.optionalQuery("n", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
-    public static final Field<Long> TOP =
-            Field.optionalQuery("top", FieldTypes.digits(0, LIMIT_MAX), "10");
-    public static final Field<Long> AROUND =
-            Field.optionalQuery("around", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
+    public static final Field<Long> LIMIT = Field.optionalQuery("limit", FieldTypes.digits(1, LIMIT_MAX), "10");
+    public static final Field<Long> CURSOR = Field.optionalQuery("cursor", FieldTypes.cursor(), "10");
+    public static final Field<Long> SIDE = Field.optionalQuery("n", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
+    public static final Field<Long> TOP = Field.optionalQuery("top", FieldTypes.digits(0, LIMIT_MAX), "10");
+    public static final Field<Long> AROUND = Field.optionalQuery("around", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
 
     public static final Field<List<String>> USERS =
             Field.body("users", FieldTypes.list(ID_TYPE, LIMIT_MAX), "[\"u1\",\"u2\"]");
@@ -141,8 +104,7 @@ public final class LeaderboardFields {
     /** The position of the first event to revoke. */
     public static final Field<Moment> FROM = Field.body("from", new PositionType(), "1:18");
 
-    public static final Field<String> REASON =
-            Field.body("reason", FieldTypes.words(500), "aimbot");
+    public static final Field<String> REASON = Field.body("reason", FieldTypes.words(500), "aimbot");
 
     private LeaderboardFields() {}
 
@@ -154,11 +116,7 @@ public final class LeaderboardFields {
         public Read<Moment> read(String name, Object raw) {
             Matcher found = PATTERN.matcher(raw instanceof String text ? text : "");
             return found.matches()
-                    ? Read.good(
-                            new Moment(
-                                    Integer.parseInt(found.group(1)),
-                                    Long.parseLong(found.group(2)),
-                                    0))
+                    ? Read.good(new Moment(Integer.parseInt(found.group(1)), Long.parseLong(found.group(2)), 0))
                     : Read.bad(INVALID_POSITION, name, name + " must have the form 1001:18");
         }
 
@@ -176,45 +134,29 @@ public final class LeaderboardFields {
                         && text.length() <= RESET_CHARS_MAX
                         && Cron.read(text).isPresent()
                 ? Read.good(text)
-                : Read.bad(
-                        FieldType.INVALID_FIELD,
-                        name,
-                        name + " must be a cron expression, for example 0 0 1 * *");
+                : Read.bad(FieldType.INVALID_FIELD, name, name + " must be a cron expression, for example 0 0 1 * *");
     }
 
     private static Read<String> zone(String name, Object raw) {
         return raw instanceof String text && Cron.zone(text).isPresent()
                 ? Read.good(text)
-                : Read.bad(
-                        FieldType.INVALID_FIELD, name, name + " must be the name of a time zone");
+                : Read.bad(FieldType.INVALID_FIELD, name, name + " must be the name of a time zone");
     }
 
     private static Read<List<Profile.Text>> metadata(String name, Object raw) {
-        return TEXTS.read(name, raw)
-                .then(
-                        texts -> {
-                            List<Profile.Text> all = new ArrayList<>();
-                            new TreeMap<>(texts)
-                                    .forEach((key, value) -> all.add(new Profile.Text(key, value)));
-                            int bytes =
-                                    all.stream()
-                                            .mapToInt(
-                                                    one ->
-                                                            (one.name() + one.value())
-                                                                    .getBytes(
-                                                                            StandardCharsets.UTF_8)
-                                                                    .length)
-                                            .sum();
-                            return bytes <= METADATA_BYTES_MAX
-                                    ? Read.good(List.copyOf(all))
-                                    : Read.bad(
-                                            FieldType.INVALID_FIELD,
-                                            name,
-                                            name
-                                                    + " has more than "
-                                                    + METADATA_BYTES_MAX
-                                                    + " bytes of text");
-                        });
+        return TEXTS.read(name, raw).then(texts -> {
+            List<Profile.Text> all = new ArrayList<>();
+            new TreeMap<>(texts).forEach((key, value) -> all.add(new Profile.Text(key, value)));
+            int bytes = all.stream()
+                    .mapToInt(one -> (one.name() + one.value()).getBytes(StandardCharsets.UTF_8).length)
+                    .sum();
+            return bytes <= METADATA_BYTES_MAX
+                    ? Read.good(List.copyOf(all))
+                    : Read.bad(
+                            FieldType.INVALID_FIELD,
+                            name,
+                            name + " has more than " + METADATA_BYTES_MAX + " bytes of text");
+        });
     }
 
     /**
@@ -222,8 +164,7 @@ public final class LeaderboardFields {
      *
      * @param lengthMax the longest text for the schema, or 0
      */
-    private record Clearable<T>(
-            BiFunction<String, Object, Read<T>> reader, T cleared, String jsonType, int lengthMax)
+    private record Clearable<T>(BiFunction<String, Object, Read<T>> reader, T cleared, String jsonType, int lengthMax)
             implements FieldType<T> {
         @Override
         public Read<T> read(String name, Object raw) {

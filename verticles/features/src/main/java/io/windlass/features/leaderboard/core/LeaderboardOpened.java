@@ -11,8 +11,7 @@ import io.windlass.kernel.rule.Moment;
  * @param cause the command, which is also the event's entire encoding
  */
 @Message(value = 0x0281, format = 1)
-record LeaderboardOpened(OpenLeaderboard cause)
-        implements LeaderboardEvent, RecordEvent<Leaderboards> {
+record LeaderboardOpened(OpenLeaderboard cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
     @Override
     public void evolve(Leaderboards state, Moment moment) {
         state.lifecycle().open(cause, moment);
@@ -20,9 +19,7 @@ record LeaderboardOpened(OpenLeaderboard cause)
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.created(
-                LeaderboardDocuments.leaderboard(
-                        state,
-                        state.find(Leaderboards.name(cause.tenant(), cause.id())).orElseThrow()));
+        return Answer.created(LeaderboardDocuments.leaderboard(
+                state, state.find(Leaderboards.name(cause.tenant(), cause.id())).orElseThrow()));
     }
 }

@@ -13,10 +13,7 @@ public enum LeaderboardRejection implements Rejection {
     LEADERBOARD_NOT_FOUND(1088, 404, Retry.NEVER, "There is no such leaderboard"),
     /** The id was opened with other rules. */
     LEADERBOARD_EXISTS_DIFFERENT(
-            1089,
-            409,
-            Retry.NEVER,
-            "The leaderboard already exists with a different configuration"),
+            1089, 409, Retry.NEVER, "The leaderboard already exists with a different configuration"),
     /** The partition has run out of season numbers. */
     LEADERBOARDS_EXHAUSTED(1090, 409, Retry.NEVER, "The limit of leaderboards is reached"),
     /** The user has no score here. */
@@ -34,8 +31,7 @@ public enum LeaderboardRejection implements Rejection {
             1096,
             409,
             Retry.NEVER,
-            "The leaderboard has members in several"
-                    + " partitions, which this request does not support"),
+            "The leaderboard has members in several" + " partitions, which this request does not support"),
     /** The leaderboard needs an external engine, but none is configured. */
     BACKEND_MISSING(1097, 409, Retry.NEVER, "The node has no Redis: set redis.server"),
     /** A member's score differs from the one that the command expects. */
@@ -49,8 +45,7 @@ public enum LeaderboardRejection implements Rejection {
 
     /** These refusals, those of Redis keys, and that of a precondition. */
     public static List<Rejection> all() {
-        return Stream.<Rejection[]>of(
-                        values(), KeyRejection.values(), Preconditions.Refusal.values())
+        return Stream.<Rejection[]>of(values(), KeyRejection.values(), Preconditions.Refusal.values())
                 .flatMap(Stream::of)
                 .toList();
     }

@@ -57,7 +57,9 @@ public final class LeaderboardView implements RowFollower {
         /** Sorts by score alone, the best first. The sort is stable. */
         public static List<Entry> sorted(List<Entry> entries, boolean isAscending) {
             Comparator<Entry> order = Comparator.comparingLong(one -> one.points.first());
-            return entries.stream().sorted(isAscending ? order : order.reversed()).toList();
+            return entries.stream()
+                    .sorted(isAscending ? order : order.reversed())
+                    .toList();
         }
 
         /** Sorts the entries and assigns shared ranks, starting at 1. */
@@ -65,8 +67,7 @@ public final class LeaderboardView implements RowFollower {
             List<Entry> ranked = new ArrayList<>();
             for (Entry entry : sorted(entries, isAscending)) {
                 int before = ranked.size() - 1;
-                boolean isLevel =
-                        before >= 0 && ranked.get(before).points.first() == entry.points.first();
+                boolean isLevel = before >= 0 && ranked.get(before).points.first() == entry.points.first();
                 ranked.add(entry.ranked(isLevel ? ranked.get(before).rank : ranked.size() + 1L));
             }
             return ranked;
@@ -219,7 +220,9 @@ public final class LeaderboardView implements RowFollower {
     public Top top(Leaderboard leaderboard) {
         long changes = changes(leaderboard);
         Top top = tops.get(leaderboard.season());
-        if (top == null || top.changes != changes || top.tie != leaderboard.rules().tie()) {
+        if (top == null
+                || top.changes != changes
+                || top.tie != leaderboard.rules().tie()) {
             List<Entry> entries = read(leaderboard, 0, TOP);
             boolean isSame = top != null && top.entries.equals(entries);
             Document message = isSame ? top.message : LeaderboardDocuments.top(entries);
@@ -236,14 +239,11 @@ public final class LeaderboardView implements RowFollower {
             return Optional.empty();
         }
         long rises = ranking(leaderboard.season()).rises().count();
-        return Optional.of(
-                new Standing(
-                        rank.getAsLong(),
-                        points(row(member)),
-                        state.profiles().isEmpty()
-                                ? Profile.NONE
-                                : state.profiles().of(leaderboard, member),
-                        rises));
+        return Optional.of(new Standing(
+                rank.getAsLong(),
+                points(row(member)),
+                state.profiles().isEmpty() ? Profile.NONE : state.profiles().of(leaderboard, member),
+                rises));
     }
 
     /**
@@ -258,8 +258,7 @@ public final class LeaderboardView implements RowFollower {
         int place = ranking.place(score, row);
         for (long i = rises.count() - 1; i >= rises.oldest(before.rises()); i--) {
             int other = rises.member(i);
-            boolean wasBehind =
-                    other != row && other != RecentGains.NOBODY && rises.before(i) < score;
+            boolean wasBehind = other != row && other != RecentGains.NOBODY && rises.before(i) < score;
             if (wasBehind && isAhead(ranking, other, place)) {
                 return Optional.of(user(other));
             }
@@ -268,8 +267,7 @@ public final class LeaderboardView implements RowFollower {
     }
 
     private boolean isAhead(Ranking ranking, int row, int place) {
-        return Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT))
-                && ranking.place(merit(row), row) < place;
+        return Score.isRankedHere(scores.wordAt(row, Score.REACHED_AT)) && ranking.place(merit(row), row) < place;
     }
 
     /** Counts the members with a better score than {@code score}. */
@@ -288,8 +286,7 @@ public final class LeaderboardView implements RowFollower {
     /** The keys of up to {@code limit} members that are ranked here. */
     List<Id128> members(Leaderboard leaderboard, int limit) {
         List<Id128> members = new ArrayList<>();
-        ranking(leaderboard.season())
-                .read(Tie.FIRST, 0, limit, (rank, row) -> members.add(member(row)));
+        ranking(leaderboard.season()).read(Tie.FIRST, 0, limit, (rank, row) -> members.add(member(row)));
         return members;
     }
 
@@ -302,21 +299,16 @@ public final class LeaderboardView implements RowFollower {
     /** Returns the entries of {@code members}, ranked relative to each other. */
     public List<Entry> among(Leaderboard leaderboard, List<Id128> members) {
         Ranking all = ranking(leaderboard.season());
-        List<Integer> rows =
-                members.stream()
-                        .map(this::row)
-                        .filter(row -> row >= 0)
-                        .distinct()
-                        .sorted(Comparator.comparingInt(row -> all.place(merit(row), row)))
-                        .toList();
+        List<Integer> rows = members.stream()
+                .map(this::row)
+                .filter(row -> row >= 0)
+                .distinct()
+                .sorted(Comparator.comparingInt(row -> all.place(merit(row), row)))
+                .toList();
         RankCount ranks = new RankCount(leaderboard.rules().tie(), order, 0, 1);
         List<Entry> entries = new ArrayList<>();
         for (int row : rows) {
-            entries.add(
-                    entry(
-                            leaderboard,
-                            entries.isEmpty() ? ranks.first(row) : ranks.next(row),
-                            row));
+            entries.add(entry(leaderboard, entries.isEmpty() ? ranks.first(row) : ranks.next(row), row));
         }
         return entries;
     }

@@ -30,23 +30,22 @@ public final class Leaderboards {
     /** Caches the last name hash, since consecutive scores are often for the same leaderboard. */
     private static volatile Name newest = new Name(0, "", Hashes.ofTenantText(0, ""));
 
-    public static final List<RowType<?>> TABLES =
-            Keyspace.tablesAfter(
-                    Leaderboard.ROWS,
-                    NAMES,
-                    Spread.ROWS,
-                    Season.ROWS,
-                    ClosedSeason.ROWS,
-                    Score.ROWS,
-                    EVENTS,
-                    Lifecycle.Successor.ROWS,
-                    Lifecycle.Zone.ROWS,
-                    Lifecycle.SpreadChange.ROWS,
-                    Remains.Rest.ROWS,
-                    Profiles.PlayerName.ROWS,
-                    Profiles.ScoreMetadata.ROWS,
-                    Winners.Tally.ROWS,
-                    Winners.Unsent.ROWS);
+    public static final List<RowType<?>> TABLES = Keyspace.tablesAfter(
+            Leaderboard.ROWS,
+            NAMES,
+            Spread.ROWS,
+            Season.ROWS,
+            ClosedSeason.ROWS,
+            Score.ROWS,
+            EVENTS,
+            Lifecycle.Successor.ROWS,
+            Lifecycle.Zone.ROWS,
+            Lifecycle.SpreadChange.ROWS,
+            Remains.Rest.ROWS,
+            Profiles.PlayerName.ROWS,
+            Profiles.ScoreMetadata.ROWS,
+            Winners.Tally.ROWS,
+            Winners.Unsent.ROWS);
 
     private final Rows<Leaderboard> leaderboards;
     private final Rows<NamedRow> names;
@@ -180,8 +179,7 @@ public final class Leaderboards {
 
     /** The leaderboard that has this name now; never a deleted one. */
     public Optional<Leaderboard> find(Id128 name) {
-        Optional<Leaderboard> first =
-                names.find(Key.of(name)).map(row -> leaderboard(row.handle()));
+        Optional<Leaderboard> first = names.find(Key.of(name)).map(row -> leaderboard(row.handle()));
         return first.isPresent() && first.get().isDeleted()
                 ? Optional.of(leaderboard(lifecycle.newest(first.get().number())))
                         .filter(row -> !row.isDeleted())
@@ -189,9 +187,7 @@ public final class Leaderboards {
     }
 
     public Leaderboard leaderboard(long number) {
-        return leaderboards
-                .find(Key.of(number))
-                .orElseThrow(() -> new Invariant("a leaderboard has no row"));
+        return leaderboards.find(Key.of(number)).orElseThrow(() -> new Invariant("a leaderboard has no row"));
     }
 
     /** The highest number of a leaderboard. Deleted ones keep their numbers. */
@@ -321,10 +317,7 @@ public final class Leaderboards {
         Id128 name = name(command.tenant(), command.leaderboard());
         Optional<Leaderboard> found = find(name);
         if (found.isEmpty()) {
-            lifecycle.open(
-                    new OpenLeaderboard(
-                            command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""),
-                    moment);
+            lifecycle.open(new OpenLeaderboard(command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""), moment);
             found = find(name);
         }
         Leaderboard leaderboard = found.orElseThrow();
@@ -344,18 +337,17 @@ public final class Leaderboards {
 
     /** Clears a player's name, and the score with its metadata in the leaderboard's season. */
     void remove(Leaderboard leaderboard, Player player) {
-        score(leaderboard, player)
-                .ifPresent(
-                        row -> {
-                            scores.put(row.having(Held.NOTHING));
-                            profiles.remove(leaderboard, player);
-                        });
+        score(leaderboard, player).ifPresent(row -> {
+            scores.put(row.having(Held.NOTHING));
+            profiles.remove(leaderboard, player);
+        });
     }
 
     /** Restores the score that a player had before the revoked events. */
     void revoke(ScoresRevoked event, long sequence) {
         leaderboards.put(leaderboard(event.leaderboard()).revoked(sequence));
-        scores.put(row(event.cause().member()).orElseThrow().having(event.cause().then()));
+        scores.put(
+                row(event.cause().member()).orElseThrow().having(event.cause().then()));
         profiles.removeMetadata(event.cause().member());
         amend(event.leaderboard(), event.cause().season(), sequence);
     }
@@ -372,24 +364,18 @@ public final class Leaderboards {
      *
      * @param user the user id; required if the member has no row yet
      */
-    private void place(
-            Leaderboard leaderboard,
-            Id128 member,
-            Optional<String> user,
-            Points points,
-            long sequence) {
+    private void place(Leaderboard leaderboard, Id128 member, Optional<String> user, Points points, long sequence) {
         Optional<Score> row = scores.find(Key.of(member));
         Optional<Score> before = row.filter(Score::isRanked);
         boolean isSame = before.isPresent() && before.get().points().equals(points);
-        scores.put(
-                new Score(
-                        member,
-                        points,
-                        isSame ? before.get().reachedAt() : sequence,
-                        leaderboard.season(),
-                        row.isPresent() ? row.get().userReference() : store(user.orElseThrow()),
-                        leaderboard.rules().isOutside(),
-                        leaderboard.isAscending()));
+        scores.put(new Score(
+                member,
+                points,
+                isSame ? before.get().reachedAt() : sequence,
+                leaderboard.season(),
+                row.isPresent() ? row.get().userReference() : store(user.orElseThrow()),
+                leaderboard.rules().isOutside(),
+                leaderboard.isAscending()));
     }
 
     long store(String text) {

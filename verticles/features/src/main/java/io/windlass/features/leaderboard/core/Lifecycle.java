@@ -41,8 +41,7 @@ public final class Lifecycle {
 
     /** The time zone of a leaderboard's resets, unless it is UTC. */
     record Zone(long leaderboard, String name) {
-        static final RecordTable<Long, Zone> ROWS =
-                RecordTable.of("leaderboard-zones", Long.class, Zone.class);
+        static final RecordTable<Long, Zone> ROWS = RecordTable.of("leaderboard-zones", Long.class, Zone.class);
     }
 
     /**
@@ -136,13 +135,14 @@ public final class Lifecycle {
                 }
             }
         }
-        return new SpreadNames(
-                spread.count() + SpreadNames.FIRST, Set.copyOf(all), Set.copyOf(ascending));
+        return new SpreadNames(spread.count() + SpreadNames.FIRST, Set.copyOf(all), Set.copyOf(ascending));
     }
 
     /** Returns, in order, the commands that repeat the changes numbered above {@code after}. */
     public List<Command<Leaderboards>> spreadChanges(long after) {
-        return LongStream.rangeClosed(after + 1, spread.count()).mapToObj(this::copy).toList();
+        return LongStream.rangeClosed(after + 1, spread.count())
+                .mapToObj(this::copy)
+                .toList();
     }
 
     /** Copies have the newest settings, so the last one leads to those. */
@@ -151,10 +151,8 @@ public final class Lifecycle {
         String id = state.idOf(row);
         Optional<SpreadChange> change = changes.find(number);
         if (change.isEmpty()) {
-            OpenLeaderboard opening =
-                    new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
-            return new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row))
-                    .inOldestFormat();
+            OpenLeaderboard opening = new OpenLeaderboard(row.tenant(), row.rules(), number, id, state.resetOf(row));
+            return new BoardCommand.CreateLeaderboard(opening, row.isAscending(), zoneOf(row)).inOldestFormat();
         }
         if (change.get().isDeletion) {
             return new BoardCommand.DeleteLeaderboard(row.tenant(), id, number);
@@ -177,13 +175,11 @@ public final class Lifecycle {
         if (number <= 0 || number == next) {
             return Optional.empty();
         }
-        return Optional.of(
-                Outcome.answered(
-                        number < next
-                                ? Answer.done(out -> {})
-                                : new Unavailable(
-                                        Unavailable.Reason.STARTING,
-                                        "an earlier leaderboard is still being opened")));
+        return Optional.of(Outcome.answered(
+                number < next
+                        ? Answer.done(out -> {})
+                        : new Unavailable(
+                                Unavailable.Reason.STARTING, "an earlier leaderboard is still being opened")));
     }
 
     /** Gives a change the next number if its leaderboard is spread. */
@@ -221,19 +217,17 @@ public final class Lifecycle {
         first.ifPresentOrElse(
                 row -> successors.put(new Successor(row.handle(), number)),
                 () -> names.add(new NamedRow(name, number)));
-        leaderboards.put(
-                new Leaderboard(
-                        number,
-                        command.tenant(),
-                        command.rules(),
-                        moment.timeNanos(),
-                        state.store(command.id()),
-                        season,
-                        endNanos,
-                        command.reset().isEmpty() ? 0 : state.store(command.reset()),
-                        0,
-                        (isAscending ? Leaderboard.ASCENDING : 0)
-                                | (first.isPresent() ? Leaderboard.RECREATED : 0)));
+        leaderboards.put(new Leaderboard(
+                number,
+                command.tenant(),
+                command.rules(),
+                moment.timeNanos(),
+                state.store(command.id()),
+                season,
+                endNanos,
+                command.reset().isEmpty() ? 0 : state.store(command.reset()),
+                0,
+                (isAscending ? Leaderboard.ASCENDING : 0) | (first.isPresent() ? Leaderboard.RECREATED : 0)));
         return state.leaderboard(number);
     }
 

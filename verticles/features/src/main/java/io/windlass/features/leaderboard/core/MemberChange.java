@@ -18,18 +18,15 @@ sealed interface MemberChange extends LeaderboardCommand, GuardedCommand<Leaderb
     List<Player> players();
 
     @Override
-    default Command<Leaderboards> guarded(
-            Leaderboards committed, List<Command<Leaderboards>> others) {
-        Stream<Player> theirs =
-                others.stream()
-                        .filter(MemberChange.class::isInstance)
-                        .flatMap(one -> ((MemberChange) one).players().stream())
-                        .filter(one -> one.leaderboard().equals(leaderboard()));
-        List<GuardedChange.Expected> expected =
-                Stream.concat(players().stream(), theirs)
-                        .distinct()
-                        .map(one -> GuardedChange.Expected.of(committed, one))
-                        .toList();
+    default Command<Leaderboards> guarded(Leaderboards committed, List<Command<Leaderboards>> others) {
+        Stream<Player> theirs = others.stream()
+                .filter(MemberChange.class::isInstance)
+                .flatMap(one -> ((MemberChange) one).players().stream())
+                .filter(one -> one.leaderboard().equals(leaderboard()));
+        List<GuardedChange.Expected> expected = Stream.concat(players().stream(), theirs)
+                .distinct()
+                .map(one -> GuardedChange.Expected.of(committed, one))
+                .toList();
         return new GuardedChange(this, expected);
     }
 }

@@ -44,13 +44,10 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
 
     /** A player's zero-based index, highest score first. */
     public OptionalInt place(Id128 player) {
-        OptionalInt place =
-                leaderboard.isEmpty()
-                        ? OptionalInt.empty()
-                        : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
-        return place.isPresent() && isAscending()
-                ? OptionalInt.of(size() - 1 - place.getAsInt())
-                : place;
+        OptionalInt place = leaderboard.isEmpty()
+                ? OptionalInt.empty()
+                : state.view().place(leaderboard.get(), member(leaderboard.get(), player));
+        return place.isPresent() && isAscending() ? OptionalInt.of(size() - 1 - place.getAsInt()) : place;
     }
 
     private boolean isAscending() {
@@ -71,11 +68,9 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
     /** Counts the members with a higher score than {@code score}. */
     public int above(long score) {
         return leaderboard
-                .map(
-                        there ->
-                                there.isAscending()
-                                        ? size() - state.view().from(there, score)
-                                        : state.view().above(there, score))
+                .map(there -> there.isAscending()
+                        ? size() - state.view().from(there, score)
+                        : state.view().above(there, score))
                 .orElse(0);
     }
 
@@ -93,8 +88,7 @@ public record Members(Leaderboards state, Optional<Leaderboard> leaderboard) {
         }
         int end = Math.max(0, size() - from);
         int start = Math.max(0, end - count);
-        List<Entry> entries =
-                new ArrayList<>(state.view().read(leaderboard.get(), start, end - start));
+        List<Entry> entries = new ArrayList<>(state.view().read(leaderboard.get(), start, end - start));
         Collections.reverse(entries);
         return entries;
     }

@@ -54,12 +54,9 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         if (existing.isPresent() && !isOvertaken) {
             Differences differs = differences(state, existing.get(), isAscending, zone);
             return differs.isEmpty()
-                    ? Outcome.answered(
-                            Answer.done(LeaderboardDocuments.leaderboard(state, existing.get())))
+                    ? Outcome.answered(Answer.done(LeaderboardDocuments.leaderboard(state, existing.get())))
                     : Outcome.answered(
-                            Answer.rejected(
-                                    LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT,
-                                    differs::write));
+                            Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write));
         }
         return state.hasRoomForSeason()
                 ? Outcome.logged(event.apply(spread == NEXT ? numbered(next) : this))
@@ -67,8 +64,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
     }
 
     /** Returns the fields in which {@code existing} differs from this request. */
-    public Differences differences(
-            Leaderboards state, Leaderboard existing, boolean isAscending, String zone) {
+    public Differences differences(Leaderboards state, Leaderboard existing, boolean isAscending, String zone) {
         Rules other = existing.rules();
         return new Differences()
                 .compare("operator", rules.operator(), other.operator())

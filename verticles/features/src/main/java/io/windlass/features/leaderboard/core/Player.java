@@ -13,8 +13,7 @@ import io.windlass.base.wire.Source;
  * @param leaderboardName the hashed key of the leaderboard
  * @param member the hashed key of the user on that leaderboard
  */
-public record Player(
-        int tenant, String leaderboard, String user, Id128 leaderboardName, Id128 member) {
+public record Player(int tenant, String leaderboard, String user, Id128 leaderboardName, Id128 member) {
     public static Player of(int tenant, String leaderboard, String user) {
         Id128 name = Leaderboards.name(tenant, leaderboard);
         return new Player(tenant, leaderboard, user, name, Leaderboards.member(name, user));

@@ -29,38 +29,29 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
     /** Logs the texts before the score. Metadata describes a score, so a worse one brings none. */
     private static Outcome<Leaderboards> withProfile(
-            Leaderboards state,
-            Outcome<Leaderboards> outcome,
-            Player player,
-            Profile.Change change) {
+            Leaderboards state, Outcome<Leaderboards> outcome, Player player, Profile.Change change) {
         if (!(outcome instanceof Outcome.Logged<Leaderboards> logged)) {
             return outcome;
         }
         Scored scored = (Scored) logged.events().get(0);
         Leaderboard.Rules rules = state.leaderboard(scored.leaderboard()).rules();
         if (rules.isOutside()) {
-            return Outcome.answered(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            change.name().isPresent() ? "name" : "metadata",
-                            "a leaderboard with backend redis keeps no names or metadata"));
+            return Outcome.answered(new Malformed(
+                    FieldType.INVALID_FIELD,
+                    change.name().isPresent() ? "name" : "metadata",
+                    "a leaderboard with backend redis keeps no names or metadata"));
         }
         Optional<Points> before =
                 Optional.of(scored.before()).filter(held -> !held.isNothing()).map(Held::points);
-        boolean isWorse =
-                rules.operator() == Operator.BEST
-                        && !scored.report()
-                                .after(Operator.SET, false, before)
-                                .equals(Optional.of(scored.after()));
-        Profile.Change kept =
-                isWorse ? new Profile.Change(change.name(), Optional.empty()) : change;
+        boolean isWorse = rules.operator() == Operator.BEST
+                && !scored.report().after(Operator.SET, false, before).equals(Optional.of(scored.after()));
+        Profile.Change kept = isWorse ? new Profile.Change(change.name(), Optional.empty()) : change;
         return logged.behind(new ProfileSet(new SetProfile(scored.leaderboard(), player, kept)));
     }
 
     /** A {@link ReportScore} with texts. */
     @Message(value = 0x020E, format = 3)
-    record ReportScoreWithProfile(ReportScore score, Profile.Change change)
-            implements PlayerCommand {
+    record ReportScoreWithProfile(ReportScore score, Profile.Change change) implements PlayerCommand {
         @Override
         public int bytes() {
             return PROFILE_BYTES;
@@ -92,16 +83,14 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         }
 
         @Override
-        public Optional<Answer> mismatch(
-                Leaderboards state, Event<Leaderboards> first, Moment moment) {
+        public Optional<Answer> mismatch(Leaderboards state, Event<Leaderboards> first, Moment moment) {
             return event.mismatch(state, first, moment);
         }
     }
 
     /** The part of a report that sets its texts. No client sends it alone. */
     @Message(value = 0x0210, format = 3)
-    record SetProfile(long leaderboard, Player player, Profile.Change change)
-            implements PlayerCommand {
+    record SetProfile(long leaderboard, Player player, Profile.Change change) implements PlayerCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             return Outcome.logged(new ProfileSet(this));
@@ -113,8 +102,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
     record ProfileSet(SetProfile cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.profiles()
-                    .change(state.leaderboard(cause.leaderboard), cause.player, cause.change);
+            state.profiles().change(state.leaderboard(cause.leaderboard), cause.player, cause.change);
         }
 
         @Override
@@ -130,8 +118,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
      * @param isSpread see {@link ReportScore}
      */
     @Message(value = 0x0211, format = 3)
-    record RemovePlayer(Player player, Optional<Long> season, boolean isSpread)
-            implements PlayerCommand {
+    record RemovePlayer(Player player, Optional<Long> season, boolean isSpread) implements PlayerCommand {
         @Override
         public boolean isFreeing() {
             return true;
@@ -163,8 +150,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
             implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.remove(
-                    state.leaderboard(leaderboard).in(season, Leaderboard.NEVER), cause.player);
+            state.remove(state.leaderboard(leaderboard).in(season, Leaderboard.NEVER), cause.player);
             state.amend(leaderboard, season, moment.sequence());
         }
 
@@ -175,9 +161,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
 
         @Override
         public List<Notice> notices(Leaderboards committed, Moment moment) {
-            return List.of(
-                    LeaderboardDocuments.notice(
-                            cause.player, committed.season(season), Optional.empty()));
+            return List.of(LeaderboardDocuments.notice(cause.player, committed.season(season), Optional.empty()));
         }
     }
 }

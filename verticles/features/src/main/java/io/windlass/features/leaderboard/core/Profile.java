@@ -27,8 +27,7 @@ public record Profile(String name, List<Text> metadata) implements Document {
             out.text("name", name);
         }
         if (!metadata.isEmpty()) {
-            out.object(
-                    "metadata", texts -> metadata.forEach(one -> texts.text(one.name, one.value)));
+            out.object("metadata", texts -> metadata.forEach(one -> texts.text(one.name, one.value)));
         }
     }
 }

@@ -47,25 +47,20 @@ final class Profiles {
 
     void change(Leaderboard row, Player player, Profile.Change change) {
         Holder holder = new Holder(row.number(), player.member());
-        change.name()
-                .ifPresent(
-                        name -> {
-                            if (name.isEmpty()) {
-                                removeName(holder);
-                            } else {
-                                names.put(new PlayerName(holder, row.tenant(), name));
-                            }
-                        });
-        change.metadata()
-                .ifPresent(
-                        texts -> {
-                            if (texts.isEmpty()) {
-                                removeMetadata(row.member(player));
-                            } else {
-                                metadata.put(
-                                        new ScoreMetadata(row.member(player), row.tenant(), texts));
-                            }
-                        });
+        change.name().ifPresent(name -> {
+            if (name.isEmpty()) {
+                removeName(holder);
+            } else {
+                names.put(new PlayerName(holder, row.tenant(), name));
+            }
+        });
+        change.metadata().ifPresent(texts -> {
+            if (texts.isEmpty()) {
+                removeMetadata(row.member(player));
+            } else {
+                metadata.put(new ScoreMetadata(row.member(player), row.tenant(), texts));
+            }
+        });
     }
 
     void remove(Leaderboard row, Player player) {

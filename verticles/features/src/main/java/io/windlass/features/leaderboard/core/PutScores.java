@@ -25,8 +25,7 @@ import java.util.Optional;
  * @param entries at least one, and only one with {@link #ADDS}
  */
 @Message(value = PutScores.NUMBER, format = 1)
-public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries)
-        implements MemberChange {
+public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries) implements MemberChange {
     static final int NUMBER = 0x0204;
 
     /** {@code NX}: only adds new members. */
@@ -100,8 +99,8 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
         long season = found.map(Leaderboard::season).orElseGet(state::nextSeason);
         return changes.get().list().isEmpty()
                 ? Outcome.answered(changes.get().answer())
-                : Outcome.logged(
-                        new ScoresPut(changes.get().result(), season, this, changes.get().list()));
+                : Outcome.logged(new ScoresPut(
+                        changes.get().result(), season, this, changes.get().list()));
     }
 
     static PutScores read(Source source) {

@@ -74,14 +74,13 @@ final class Ranking {
             rises.ifPresent(some -> some.add(member, before));
         }
         all.add(score, member);
-        levels.ifPresent(
-                firsts -> {
-                    int place = all.place(score, member);
-                    if (isFirst(score, member, place)) {
-                        next(member, place).ifPresent(next -> firsts.remove(score, next));
-                        firsts.add(score, member);
-                    }
-                });
+        levels.ifPresent(firsts -> {
+            int place = all.place(score, member);
+            if (isFirst(score, member, place)) {
+                next(member, place).ifPresent(next -> firsts.remove(score, next));
+                firsts.add(score, member);
+            }
+        });
     }
 
     /** Gives a member that is not in the ranking another row number, which is no gain. */
@@ -100,14 +99,13 @@ final class Ranking {
         changes++;
         left = member;
         leftScore = score;
-        levels.ifPresent(
-                firsts -> {
-                    int place = all.place(score, member);
-                    if (isFirst(score, member, place)) {
-                        firsts.remove(score, member);
-                        next(member, place).ifPresent(next -> firsts.add(score, next));
-                    }
-                });
+        levels.ifPresent(firsts -> {
+            int place = all.place(score, member);
+            if (isFirst(score, member, place)) {
+                firsts.remove(score, member);
+                next(member, place).ifPresent(next -> firsts.add(score, next));
+            }
+        });
         all.remove(score, member);
     }
 
@@ -142,23 +140,19 @@ final class Ranking {
                 from,
                 limit,
                 (place, score, member) ->
-                        reader.read(
-                                place == from ? ranks.first(member) : ranks.next(member), member));
+                        reader.read(place == from ? ranks.first(member) : ranks.next(member), member));
     }
 
     private RankTree levels() {
         if (levels.isEmpty()) {
             RankTree firsts = new RankTree(order);
             int[] before = {-1};
-            all.read(
-                    0,
-                    all.size(),
-                    (place, score, member) -> {
-                        if (before[0] < 0 || !order.isLevel(before[0], member)) {
-                            firsts.add(score, member);
-                        }
-                        before[0] = member;
-                    });
+            all.read(0, all.size(), (place, score, member) -> {
+                if (before[0] < 0 || !order.isLevel(before[0], member)) {
+                    firsts.add(score, member);
+                }
+                before[0] = member;
+            });
             levels = Optional.of(firsts);
         }
         return levels.get();

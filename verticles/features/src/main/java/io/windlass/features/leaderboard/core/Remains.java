@@ -35,8 +35,7 @@ public final class Remains {
      * @param season the number of its newest season that may have scores; 0 if only names are left
      */
     record Rest(long leaderboard, long season) {
-        static final RecordTable<Long, Rest> ROWS =
-                RecordTable.of("leaderboard-remains", Long.class, Rest.class);
+        static final RecordTable<Long, Rest> ROWS = RecordTable.of("leaderboard-remains", Long.class, Rest.class);
     }
 
     /**
@@ -55,20 +54,15 @@ public final class Remains {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             Remains remains = state.remains();
-            boolean isDue =
-                    remains.rests.find(rest.leaderboard).equals(Optional.of(rest))
-                            && (members.isEmpty()
-                                    || members.stream().anyMatch(one -> remains.has(rest, one)));
-            return isDue
-                    ? Outcome.logged(new RemainsCleared(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+            boolean isDue = remains.rests.find(rest.leaderboard).equals(Optional.of(rest))
+                    && (members.isEmpty() || members.stream().anyMatch(one -> remains.has(rest, one)));
+            return isDue ? Outcome.logged(new RemainsCleared(this)) : Outcome.answered(Answer.done(out -> {}));
         }
     }
 
     /** Rows of a deleted leaderboard were freed. */
     @Message(value = 0x028E, format = 3)
-    record RemainsCleared(ClearRemains cause)
-            implements LeaderboardEvent, RecordEvent<Leaderboards> {
+    record RemainsCleared(ClearRemains cause) implements LeaderboardEvent, RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.remains().clear(cause);
@@ -98,8 +92,7 @@ public final class Remains {
         int room = PER_POLL;
         boolean hasScanned = false;
         for (Rest rest : oldestFirst.between(0, Long.MAX_VALUE, LEADERBOARDS_PER_POLL)) {
-            Leaderboard row =
-                    state.leaderboard(rest.leaderboard).in(rest.season, Leaderboard.NEVER);
+            Leaderboard row = state.leaderboard(rest.leaderboard).in(rest.season, Leaderboard.NEVER);
             boolean isOutside = row.rules().isOutside();
             if (room <= 0 || (isOutside && hasScanned) || state.winners().needs(row)) {
                 continue;

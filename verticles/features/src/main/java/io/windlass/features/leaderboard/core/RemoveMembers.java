@@ -20,8 +20,7 @@ import java.util.Optional;
  * @param players the members to remove
  */
 @Message(value = 0x0205, format = 1)
-public record RemoveMembers(int tenant, String leaderboard, List<Player> players)
-        implements MemberChange {
+public record RemoveMembers(int tenant, String leaderboard, List<Player> players) implements MemberChange {
     @Override
     public boolean isFreeing() {
         return true;
@@ -43,11 +42,10 @@ public record RemoveMembers(int tenant, String leaderboard, List<Player> players
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
-        long there =
-                players.stream()
-                        .distinct()
-                        .filter(one -> found.flatMap(row -> state.score(row, one)).isPresent())
-                        .count();
+        long there = players.stream()
+                .distinct()
+                .filter(one -> found.flatMap(row -> state.score(row, one)).isPresent())
+                .count();
         return there == 0
                 ? Outcome.answered(MembersRemoved.answer(0))
                 : Outcome.logged(new MembersRemoved(there, found.orElseThrow().season(), this));

@@ -45,9 +45,7 @@ public record ReportEvent(CommandId id, ReportScore score)
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         Optional<Leaderboard> found = state.find(score.player().leaderboardName());
         Optional<DecidedId> decided =
-                found.isEmpty()
-                        ? Optional.empty()
-                        : state.decided(found.get(), score.player(), id.value());
+                found.isEmpty() ? Optional.empty() : state.decided(found.get(), score.player(), id.value());
         return decided.isPresent()
                 ? new Outcome.Recalled<>(decided.get().sequence())
                 : score.decide(state, found, Optional.of(id));
@@ -61,13 +59,10 @@ public record ReportEvent(CommandId id, ReportScore score)
         Differences differs = score.report().differences(event.report());
         return differs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Answer.rejected(
-                                LeaderboardRejection.EVENT_EXISTS_DIFFERENT,
-                                out -> {
-                                    differs.write(out);
-                                    out.text("position", moment.position());
-                                }));
+                : Optional.of(Answer.rejected(LeaderboardRejection.EVENT_EXISTS_DIFFERENT, out -> {
+                    differs.write(out);
+                    out.text("position", moment.position());
+                }));
     }
 
     static ReportEvent read(Source source) {

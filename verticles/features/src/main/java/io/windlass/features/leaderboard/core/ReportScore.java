@@ -18,8 +18,7 @@ import java.util.Optional;
  *     it may be in the wrong partition and must be retried
  */
 @Message(value = 0x0202, format = 1)
-public record ReportScore(Player player, ScoreReport report, boolean isSpread)
-        implements LeaderboardCommand {
+public record ReportScore(Player player, ScoreReport report, boolean isSpread) implements LeaderboardCommand {
     @Override
     public void write(Sink sink) {
         sink.u8(isSpread ? 1 : 0);
@@ -38,33 +37,26 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread)
     }
 
     /** Decides the report. The caller has checked that the id {@code event}, if any, is unused. */
-    Outcome<Leaderboards> decide(
-            Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event) {
+    Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event) {
         if (found.isEmpty()) {
             return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
         }
         if (found.get().rules().isSpread() != isSpread) {
-            return Outcome.answered(
-                    new Unavailable(
-                            Unavailable.Reason.STARTING, "the leaderboard is being opened"));
+            return Outcome.answered(new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened"));
         }
         Optional<Score> before = state.score(found.get(), player);
         Optional<Points> after =
-                report.after(
-                        found.get().rules().operator(),
-                        found.get().isAscending(),
-                        before.map(Score::points));
+                report.after(found.get().rules().operator(), found.get().isAscending(), before.map(Score::points));
         return after.isEmpty()
                 ? LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
-                : Outcome.logged(
-                        new Scored(
-                                found.get().number(),
-                                found.get().member(player),
-                                Optional.of(player.user()),
-                                report,
-                                before.map(Score::held).orElse(Held.NOTHING),
-                                after.get(),
-                                event));
+                : Outcome.logged(new Scored(
+                        found.get().number(),
+                        found.get().member(player),
+                        Optional.of(player.user()),
+                        report,
+                        before.map(Score::held).orElse(Held.NOTHING),
+                        after.get(),
+                        event));
     }
 
     static ReportScore read(Source source) {

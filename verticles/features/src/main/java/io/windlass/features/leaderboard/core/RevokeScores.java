@@ -19,8 +19,7 @@ import java.util.Optional;
  *     concurrent revocations
  */
 @Message(value = 0x0207, format = 1)
-public record RevokeScores(
-        Player player, @Width(4) long season, long from, String reason, Held then, long revokedAt)
+public record RevokeScores(Player player, @Width(4) long season, long from, String reason, Held then, long revokedAt)
         implements LeaderboardCommand {
     @Override
     public boolean isFreeing() {
@@ -46,7 +45,8 @@ public record RevokeScores(
             return LeaderboardCommand.refused(LeaderboardRejection.USER_NOT_RANKED);
         }
         return now.get().since() < from
-                ? Outcome.answered(ScoresRevoked.nothing(player.user(), now.get().points()))
+                ? Outcome.answered(
+                        ScoresRevoked.nothing(player.user(), now.get().points()))
                 : Outcome.logged(
                         new ScoresRevoked(leaderboard.get().number(), now.get().points(), this));
     }

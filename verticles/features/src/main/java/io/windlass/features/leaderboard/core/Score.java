@@ -83,8 +83,7 @@ record Score(
 
     /** Returns a copy with the score {@code held}. */
     Score having(Held held) {
-        return new Score(
-                member, held.points(), held.since(), season, userReference, isOutside, isAscending);
+        return new Score(member, held.points(), held.since(), season, userReference, isOutside, isAscending);
     }
 
     /** Extracts the season from the {@link #OWNERS} word. */
@@ -108,22 +107,16 @@ record Score(
             Map<Long, Long> seasonBefore = new HashMap<>();
             cut.forEach(Season.ROWS, one -> seasonBefore.put(one.number(), (long) one.before()));
             Map<Long, Integer> tenants = new HashMap<>();
-            cut.forEach(
-                    Leaderboard.ROWS,
-                    board -> {
-                        for (long season = board.season();
-                                season > 0;
-                                season = seasonBefore.getOrDefault(season, 0L)) {
-                            tenants.put(season, board.tenant());
-                        }
-                    });
+            cut.forEach(Leaderboard.ROWS, board -> {
+                for (long season = board.season(); season > 0; season = seasonBefore.getOrDefault(season, 0L)) {
+                    tenants.put(season, board.tenant());
+                }
+            });
             long rowBytes = (long) words() * Long.BYTES + INDEX_BYTES + RANK_BYTES;
             cut.forEach(
                     this,
-                    row ->
-                            tenantBytes.accept(
-                                    tenants.getOrDefault(row.season, 0),
-                                    rowBytes + cut.bytes(row.userReference).length));
+                    row -> tenantBytes.accept(
+                            tenants.getOrDefault(row.season, 0), rowBytes + cut.bytes(row.userReference).length));
         }
 
         @Override

@@ -25,8 +25,7 @@ final class ScoreChanges {
     }
 
     /** Computes the changes; empty if a score would overflow. */
-    static Optional<ScoreChanges> of(
-            PutScores command, Leaderboards state, Optional<Leaderboard> leaderboard) {
+    static Optional<ScoreChanges> of(PutScores command, Leaderboards state, Optional<Leaderboard> leaderboard) {
         ScoreChanges changes = new ScoreChanges(command, state, leaderboard);
         for (int i = 0; i < command.entries().size(); i++) {
             if (!changes.add(i)) {
@@ -66,13 +65,11 @@ final class ScoreChanges {
         Entry entry = command.entries().get(number);
         Player player = entry.player();
         Optional<ScoreChange> earlier = Optional.ofNullable(changes.get(player));
-        Optional<Held> held =
-                earlier.isPresent()
-                        ? Optional.empty()
-                        : leaderboard.flatMap(row -> state.score(row, player)).map(Score::held);
+        Optional<Held> held = earlier.isPresent()
+                ? Optional.empty()
+                : leaderboard.flatMap(row -> state.score(row, player)).map(Score::held);
         Optional<Points> had = earlier.map(ScoreChange::after).or(() -> held.map(Held::points));
-        ScoreReport report =
-                new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
+        ScoreReport report = new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
         Optional<Points> after = report.after(Operator.SET, false, had);
         if (after.isEmpty()) {
             return false;
@@ -86,9 +83,7 @@ final class ScoreChanges {
                         player,
                         new ScoreChange(
                                 earlier.map(ScoreChange::entry).orElse(number),
-                                earlier.map(ScoreChange::before)
-                                        .or(() -> held)
-                                        .orElse(Held.NOTHING),
+                                earlier.map(ScoreChange::before).or(() -> held).orElse(Held.NOTHING),
                                 after.get()));
             }
         }

@@ -46,8 +46,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
             implements Question<Leaderboards> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
-            return fromScore(
-                    committed, player, season, (row, held) -> read(held, 0, new ArrayList<>()));
+            return fromScore(committed, player, season, (row, held) -> read(held, 0, new ArrayList<>()));
         }
 
         private Finding<Leaderboards> read(Held held, long passed, List<Document> entries) {
@@ -78,15 +77,14 @@ public final class ScoreHistory implements Question<Leaderboards> {
         }
 
         private Answer answer(List<Document> entries, boolean hasMore) {
-            return Answer.done(
-                    out -> {
-                        out.list("entries", entries);
-                        if (hasMore) {
-                            out.text("next_cursor", Long.toString(skipped + limit));
-                        } else {
-                            out.absent("next_cursor");
-                        }
-                    });
+            return Answer.done(out -> {
+                out.list("entries", entries);
+                if (hasMore) {
+                    out.text("next_cursor", Long.toString(skipped + limit));
+                } else {
+                    out.absent("next_cursor");
+                }
+            });
         }
     }
 
@@ -100,10 +98,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
         if (now.partition() != from.partition()) {
             String detail = "the leaderboard has positions like " + now.position();
             return new Finding.Found<>(
-                    new Malformed(
-                            LeaderboardFields.INVALID_POSITION,
-                            LeaderboardFields.FROM.name(),
-                            detail));
+                    new Malformed(LeaderboardFields.INVALID_POSITION, LeaderboardFields.FROM.name(), detail));
         }
         return fromScore(committed, player, season, this::back);
     }
@@ -130,18 +125,10 @@ public final class ScoreHistory implements Question<Leaderboards> {
     private Finding<Leaderboards> back(Leaderboard leaderboard, Held held) {
         if (!held.isNothing() && held.since() >= from.sequence()) {
             return new Finding.Logged<>(
-                    held.since(),
-                    (state, event, moment) ->
-                            back(leaderboard, ((ScoreEvent) event).before(player)));
+                    held.since(), (state, event, moment) -> back(leaderboard, ((ScoreEvent) event).before(player)));
         }
         command =
-                new RevokeScores(
-                        player,
-                        leaderboard.season(),
-                        from.sequence(),
-                        reason,
-                        held,
-                        leaderboard.revokedAt());
+                new RevokeScores(player, leaderboard.season(), from.sequence(), reason, held, leaderboard.revokedAt());
         return new Finding.Found<>(Answer.done(out -> {}));
     }
 

@@ -30,10 +30,9 @@ public record ScoreReport(boolean isChange, long value, Optional<Long> second) {
             return Optional.empty();
         }
         Points next = new Points(first, second.orElse(now.second()));
-        boolean stays =
-                operator == Operator.BEST
-                        && before.isPresent()
-                        && !(isAscending ? now.isHigherThan(next) : next.isHigherThan(now));
+        boolean stays = operator == Operator.BEST
+                && before.isPresent()
+                && !(isAscending ? now.isHigherThan(next) : next.isHigherThan(now));
         return Optional.of(stays ? now : next);
     }
 
@@ -57,9 +56,6 @@ public record ScoreReport(boolean isChange, long value, Optional<Long> second) {
         int flags = source.u8();
         long value = source.u64();
         boolean hasSecond = (flags & HAS_SECOND) != 0;
-        return new ScoreReport(
-                (flags & CHANGE) != 0,
-                value,
-                hasSecond ? Optional.of(source.u64()) : Optional.empty());
+        return new ScoreReport((flags & CHANGE) != 0, value, hasSecond ? Optional.of(source.u64()) : Optional.empty());
     }
 }

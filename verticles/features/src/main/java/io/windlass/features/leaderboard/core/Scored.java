@@ -51,18 +51,14 @@ public record Scored(
     @Override
     public void write(Sink sink) {
         boolean hasText = event.isPresent() && !event.get().isUuid();
-        sink.u8(
-                (user.isPresent() ? HAS_USER : 0)
-                        | (event.isPresent() ? HAS_EVENT : 0)
-                        | (hasText ? ID_TEXT : 0));
+        sink.u8((user.isPresent() ? HAS_USER : 0) | (event.isPresent() ? HAS_EVENT : 0) | (hasText ? ID_TEXT : 0));
         sink.u32((int) leaderboard).u128(member).u64(after.first()).u64(after.second());
         before.write(sink);
         report.write(sink);
-        event.ifPresent(
-                id -> {
-                    sink.u128(id.value());
-                    id.writeText(sink);
-                });
+        event.ifPresent(id -> {
+            sink.u128(id.value());
+            id.writeText(sink);
+        });
         user.ifPresent(sink::text);
     }
 
@@ -104,11 +100,10 @@ public record Scored(
     @Override
     public Command<Leaderboards> cause(Leaderboards state) {
         Leaderboard row = state.leaderboard(leaderboard);
-        ReportScore score =
-                new ReportScore(
-                        Player.of(row.tenant(), state.idOf(row), userOf(state)),
-                        report,
-                        row.rules().isSpread());
+        ReportScore score = new ReportScore(
+                Player.of(row.tenant(), state.idOf(row), userOf(state)),
+                report,
+                row.rules().isSpread());
         // The event ids of a leaderboard end with it.
         return event.isPresent() && !row.isDeleted() ? new ReportEvent(event.get(), score) : score;
     }
@@ -120,13 +115,10 @@ public record Scored(
         Points after = new Points(source.u64(), source.u64());
         Held before = Held.read(source);
         ScoreReport report = ScoreReport.read(source);
-        Optional<CommandId> event =
-                (flags & HAS_EVENT) == 0
-                        ? Optional.empty()
-                        : Optional.of(
-                                CommandId.read(source.u128(), (flags & ID_TEXT) != 0, source));
-        Optional<String> user =
-                (flags & HAS_USER) == 0 ? Optional.empty() : Optional.of(source.text());
+        Optional<CommandId> event = (flags & HAS_EVENT) == 0
+                ? Optional.empty()
+                : Optional.of(CommandId.read(source.u128(), (flags & ID_TEXT) != 0, source));
+        Optional<String> user = (flags & HAS_USER) == 0 ? Optional.empty() : Optional.of(source.text());
         return new Scored(leaderboard, member, user, report, before, after, event);
     }
 

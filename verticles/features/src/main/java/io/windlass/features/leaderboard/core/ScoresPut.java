@@ -47,12 +47,8 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     @Override
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         return changes.stream()
-                .map(
-                        change ->
-                                LeaderboardDocuments.notice(
-                                        player(change),
-                                        committed.season(season),
-                                        Optional.of(change.after())))
+                .map(change -> LeaderboardDocuments.notice(
+                        player(change), committed.season(season), Optional.of(change.after())))
                 .toList();
     }
 }

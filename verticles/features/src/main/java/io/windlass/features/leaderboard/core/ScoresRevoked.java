@@ -33,11 +33,10 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.done(
-                out -> {
-                    LeaderboardDocuments.held(out, cause.player().user(), cause.then());
-                    out.text("position", moment.position());
-                });
+        return Answer.done(out -> {
+            LeaderboardDocuments.held(out, cause.player().user(), cause.then());
+            out.text("position", moment.position());
+        });
     }
 
     @Override
@@ -49,9 +48,7 @@ public record ScoresRevoked(@Width(4) long leaderboard, Points lost, RevokeScore
     public List<Notice> notices(Leaderboards committed, Moment moment) {
         Optional<Points> left =
                 Optional.of(cause.then()).filter(has -> !has.isNothing()).map(Held::points);
-        return List.of(
-                LeaderboardDocuments.notice(
-                        cause.player(), committed.season(cause.season()), left));
+        return List.of(LeaderboardDocuments.notice(cause.player(), committed.season(cause.season()), left));
     }
 
     /** This event as an entry in the list of revocations. */

@@ -41,8 +41,7 @@ public record Season(long number, int ordinal, int before, long beganAtNanos, lo
         @Override
         public Season read(long[] words, int at) {
             long pair = words[at + 1];
-            return new Season(
-                    words[at], (int) (pair >>> 32), (int) pair, words[at + 2], words[at + 3]);
+            return new Season(words[at], (int) (pair >>> 32), (int) pair, words[at + 2], words[at + 3]);
         }
     }
 }

@@ -16,9 +16,7 @@ record SeasonClosed(CloseSeason cause) implements LeaderboardEvent, RecordEvent<
     @Override
     public void evolve(Leaderboards state, Moment moment) {
         Leaderboard row = state.leaderboard(cause.leaderboard());
-        state.lifecycle()
-                .closeSeason(
-                        row, Cron.end(state.resetOf(row), Cron.UTC, moment.timeNanos()), moment);
+        state.lifecycle().closeSeason(row, Cron.end(state.resetOf(row), Cron.UTC, moment.timeNanos()), moment);
     }
 
     @Override

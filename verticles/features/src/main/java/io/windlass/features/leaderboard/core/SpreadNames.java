@@ -13,25 +13,20 @@ import java.util.Set;
  * @param names the hashed keys of the leaderboards
  * @param ascending those of them on which the lowest score wins
  */
-public record SpreadNames(long number, Set<Id128> names, Set<Id128> ascending)
-        implements SharedTable {
+public record SpreadNames(long number, Set<Id128> names, Set<Id128> ascending) implements SharedTable {
     /** The version of the empty set. It is 1 because the empty set is already a valid table. */
     public static final int FIRST = 1;
 
     /** Whether the lowest score wins on the request's spread leaderboard. */
     public static boolean isAscending(Request request) {
         String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class)
-                .ascending()
-                .contains(Leaderboards.name(request.tenant(), id));
+        return request.shared(SpreadNames.class).ascending().contains(Leaderboards.name(request.tenant(), id));
     }
 
     /** Whether the request's leaderboard is spread. */
     public static boolean has(Request request) {
         String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class)
-                .names()
-                .contains(Leaderboards.name(request.tenant(), id));
+        return request.shared(SpreadNames.class).names().contains(Leaderboards.name(request.tenant(), id));
     }
 
     /** Routes by {@code user} if the request's leaderboard is spread, otherwise by its id. */

@@ -70,35 +70,26 @@ public final class Winners {
                     total,
                     ranked.stream()
                             .limit(COUNT)
-                            .map(
-                                    one ->
-                                            new Winner(
-                                                    one.rank(),
-                                                    one.user(),
-                                                    one.points(),
-                                                    one.profile().name()))
+                            .map(one -> new Winner(
+                                    one.rank(),
+                                    one.user(),
+                                    one.points(),
+                                    one.profile().name()))
                             .toList());
         }
 
         List<Entry> entries() {
             return winners.stream()
-                    .map(
-                            one ->
-                                    new Entry(
-                                            one.rank,
-                                            one.user,
-                                            one.points,
-                                            new Profile(one.name, List.of())))
+                    .map(one -> new Entry(one.rank, one.user, one.points, new Profile(one.name, List.of())))
                     .toList();
         }
 
         /** Joins two parts of a leaderboard, which ranks by score alone. */
         Podium and(Podium other, boolean isAscending) {
-            List<Entry> all =
-                    Stream.concat(entries().stream(), other.entries().stream())
-                            .map(one -> one.ranked(0))
-                            .distinct()
-                            .toList();
+            List<Entry> all = Stream.concat(entries().stream(), other.entries().stream())
+                    .map(one -> one.ranked(0))
+                    .distinct()
+                    .toList();
             return of(total + other.total, Entry.fromTheTop(all, isAscending));
         }
     }
@@ -114,10 +105,8 @@ public final class Winners {
     }
 
     /** An undelivered webhook. */
-    record Unsent(long season, long leaderboard, Podium podium, Retry retry)
-            implements WebhookOutbox.Pending<Unsent> {
-        static final RecordTable<Long, Unsent> ROWS =
-                RecordTable.of("leaderboard-webhooks", Long.class, Unsent.class);
+    record Unsent(long season, long leaderboard, Podium podium, Retry retry) implements WebhookOutbox.Pending<Unsent> {
+        static final RecordTable<Long, Unsent> ROWS = RecordTable.of("leaderboard-webhooks", Long.class, Unsent.class);
 
         @Override
         public Unsent with(Retry next) {
@@ -136,12 +125,11 @@ public final class Winners {
 
     /** Begins the tally of the season of {@code ended}. */
     void begin(Leaderboard ended) {
-        TallyId id =
-                ended.rules().isSpread()
-                        ? new TallyId(
-                                state.lifecycle().opening(ended),
-                                state.season(ended.season()).ordinal())
-                        : new TallyId(0, ended.season());
+        TallyId id = ended.rules().isSpread()
+                ? new TallyId(
+                        state.lifecycle().opening(ended),
+                        state.season(ended.season()).ordinal())
+                : new TallyId(0, ended.season());
         tallies.put(new Tally(id, ended.number(), ended.season(), WAITING, Podium.EMPTY));
     }
 
@@ -182,12 +170,11 @@ public final class Winners {
                 errands.add(new Errand<>(home, first, home, first));
             } else if (tally.hop != AWAY) {
                 Podium sum = tally.before.and(own(row), row.isAscending());
-                errands.add(
-                        new Errand<>(
-                                home.shifted(tally.hop + 1),
-                                new WinnersCommand.PassTally(tally.id, tally.hop + 1, sum),
-                                home.shifted(tally.hop),
-                                new WinnersCommand.ReleaseTally(tally.id, tally.hop)));
+                errands.add(new Errand<>(
+                        home.shifted(tally.hop + 1),
+                        new WinnersCommand.PassTally(tally.id, tally.hop + 1, sum),
+                        home.shifted(tally.hop),
+                        new WinnersCommand.ReleaseTally(tally.id, tally.hop)));
             }
         }
         return errands;
@@ -203,9 +190,7 @@ public final class Winners {
         return new Effect<>(
                 one.season + "/" + attempt,
                 () -> announcement(one),
-                result ->
-                        new WinnersCommand.NoteWebhook(
-                                one.season, attempt, WebhookOutbox.isFinal(result)));
+                result -> new WinnersCommand.NoteWebhook(one.season, attempt, WebhookOutbox.isFinal(result)));
     }
 
     /** The time in the id keeps it apart from that of a season before a restore. */
@@ -216,10 +201,7 @@ public final class Winners {
         Document ended = LeaderboardDocuments.ended(id, season);
         String name = Long.toHexString(Leaderboards.name(row.tenant(), id).high());
         return new Announcement(
-                row.tenant(),
-                "season-" + name + "-" + one.season + "-" + season.endedAtNanos(),
-                SEASON_ENDED,
-                out -> {
+                row.tenant(), "season-" + name + "-" + one.season + "-" + season.endedAtNanos(), SEASON_ENDED, out -> {
                     ended.write(out);
                     out.number("total", one.podium.total);
                     out.list("winners", LeaderboardDocuments.entries(one.podium.entries()));
@@ -237,11 +219,10 @@ public final class Winners {
     /** Reads on in the rows of an externally ranked season; empty until it has read all. */
     private Optional<Podium> scan(Leaderboard row) {
         scanned = scan.isIn(row.season()) ? scanned : new Podium(state.view().size(row), List.of());
-        boolean isDone =
-                scan.step(
-                        row.season(),
-                        Integer.MAX_VALUE,
-                        member -> consider(row, state.row(member).orElseThrow()));
+        boolean isDone = scan.step(
+                row.season(),
+                Integer.MAX_VALUE,
+                member -> consider(row, state.row(member).orElseThrow()));
         return isDone ? Optional.of(scanned) : Optional.empty();
     }
 

@@ -31,7 +31,8 @@ sealed interface WinnersCommand extends LeaderboardCommand {
                 return Outcome.refused(LeaderboardRejection.SEASON_NOT_FOUND);
             }
             return loggedIf(
-                    tally.filter(one -> one.hop() == Winners.WAITING || completes(one)).isPresent(),
+                    tally.filter(one -> one.hop() == Winners.WAITING || completes(one))
+                            .isPresent(),
                     new TallyPassed(this));
         }
 
@@ -44,8 +45,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         }
 
         boolean completes(Winners.Tally tally) {
-            return id.opening() == 0
-                    || (hop > 0 && (tally.hop() == 0 || tally.hop() == Winners.AWAY));
+            return id.opening() == 0 || (hop > 0 && (tally.hop() == 0 || tally.hop() == Winners.AWAY));
         }
     }
 
@@ -55,7 +55,11 @@ sealed interface WinnersCommand extends LeaderboardCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             return loggedIf(
-                    state.winners().tallies.find(id).filter(one -> one.hop() == hop).isPresent(),
+                    state.winners()
+                            .tallies
+                            .find(id)
+                            .filter(one -> one.hop() == hop)
+                            .isPresent(),
                     new TallyReleased(this));
         }
     }
@@ -65,8 +69,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
     record NoteWebhook(long season, int attempt, boolean isDone) implements WinnersCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            return loggedIf(
-                    state.winners().outbox.awaits(season, attempt), new SeasonWebhookNoted(this));
+            return loggedIf(state.winners().outbox.awaits(season, attempt), new SeasonWebhookNoted(this));
         }
     }
 
@@ -86,20 +89,11 @@ sealed interface WinnersCommand extends LeaderboardCommand {
             Winners.Tally old = winners.tallies.find(cause.id).orElseThrow();
             if (cause.completes(old)) {
                 winners.tallies.remove(cause.id);
-                winners.outbox.put(
-                        new Winners.Unsent(
-                                old.season(),
-                                old.leaderboard(),
-                                cause.podium,
-                                Retry.now(moment.timeNanos())));
+                winners.outbox.put(new Winners.Unsent(
+                        old.season(), old.leaderboard(), cause.podium, Retry.now(moment.timeNanos())));
             } else {
                 winners.tallies.put(
-                        new Winners.Tally(
-                                cause.id,
-                                old.leaderboard(),
-                                old.season(),
-                                cause.hop,
-                                cause.podium));
+                        new Winners.Tally(cause.id, old.leaderboard(), old.season(), cause.hop, cause.podium));
             }
         }
     }
@@ -111,13 +105,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
             Records<Winners.TallyId, Winners.Tally> tallies = state.winners().tallies;
             Winners.Tally old = tallies.find(cause.id).orElseThrow();
             if (cause.hop == 0) {
-                tallies.put(
-                        new Winners.Tally(
-                                cause.id,
-                                old.leaderboard(),
-                                old.season(),
-                                Winners.AWAY,
-                                old.before()));
+                tallies.put(new Winners.Tally(cause.id, old.leaderboard(), old.season(), Winners.AWAY, old.before()));
             } else {
                 tallies.remove(cause.id);
             }

@@ -27,8 +27,7 @@ import java.util.function.Function;
  *     if any will do
  */
 @Message(value = 0x0260, format = 3)
-public record ChangeHash(
-        int tenant, String key, Mode mode, List<Pair> pairs, Optional<Long> expected)
+public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Optional<Long> expected)
         implements KeyCommand, GuardedCommand<Leaderboards> {
     private static final int PAIR_BYTES = 128;
 
@@ -74,8 +73,7 @@ public record ChangeHash(
     }
 
     @Override
-    public Command<Leaderboards> guarded(
-            Leaderboards committed, List<Command<Leaderboards>> others) {
+    public Command<Leaderboards> guarded(Leaderboards committed, List<Command<Leaderboards>> others) {
         return new ChangeHash(tenant, key, mode, pairs, Optional.of(version(committed)));
     }
 
@@ -97,11 +95,8 @@ public record ChangeHash(
         if (board.isPresent() && !state.keys().hasLeaderboardExpired(name(), moment)) {
             return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
-        Outcome<Leaderboards> outcome =
-                decide(
-                        field ->
-                                hash.flatMap(
-                                        row -> state.keys().field(row.contents().hash(), field)));
+        Outcome<Leaderboards> outcome = decide(
+                field -> hash.flatMap(row -> state.keys().field(row.contents().hash(), field)));
         return board.isPresent() && outcome instanceof Outcome.Logged<Leaderboards> logged
                 ? logged.behind(LeaderboardCommand.deletion(board.get(), key))
                 : outcome;
@@ -109,14 +104,14 @@ public record ChangeHash(
 
     private Outcome<Leaderboards> decide(Function<String, Optional<HashField>> fields) {
         if (mode == Mode.HINCRBY) {
-            return increment(fields.apply(pairs.get(0).field).map(HashField::value).orElse("0"));
+            return increment(
+                    fields.apply(pairs.get(0).field).map(HashField::value).orElse("0"));
         }
-        long count =
-                pairs.stream()
-                        .map(Pair::field)
-                        .distinct()
-                        .filter(field -> fields.apply(field).isPresent() == (mode == Mode.HDEL))
-                        .count();
+        long count = pairs.stream()
+                .map(Pair::field)
+                .distinct()
+                .filter(field -> fields.apply(field).isPresent() == (mode == Mode.HDEL))
+                .count();
         return count == 0 && (mode == Mode.HDEL || mode == Mode.HSETNX)
                 ? Outcome.answered(KeyCommand.number(0))
                 : Outcome.logged(new KeyEvent.HashChanged(count, this));
@@ -140,24 +135,14 @@ public record ChangeHash(
     /** Changes the rows; {@code result} is the new value of an increment. */
     void apply(Keyspace keys, long result, Moment moment) {
         long now = moment.sequence();
-        KeyRow row =
-                keys.hash(name(), moment)
-                        .orElse(
-                                new KeyRow(
-                                        name(),
-                                        tenant,
-                                        key,
-                                        new KeyRow.Contents(now, 0, 0),
-                                        now,
-                                        now,
-                                        KeyRow.NEVER));
+        KeyRow row = keys.hash(name(), moment)
+                .orElse(new KeyRow(name(), tenant, key, new KeyRow.Contents(now, 0, 0), now, now, KeyRow.NEVER));
         KeyRow.Contents contents = row.contents();
         for (Pair pair : pairs) {
             String value = mode == Mode.HINCRBY ? Long.toString(result) : pair.value;
-            contents =
-                    mode == Mode.HDEL
-                            ? keys.remove(contents, pair.field)
-                            : keys.set(tenant, contents, pair.field, value);
+            contents = mode == Mode.HDEL
+                    ? keys.remove(contents, pair.field)
+                    : keys.set(tenant, contents, pair.field, value);
         }
         KeyRow after = row.changed(contents, row.expiresAtMillis(), moment);
         if (contents.size() == 0) {

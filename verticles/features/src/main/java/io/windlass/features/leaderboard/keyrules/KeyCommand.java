@@ -38,8 +38,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
     /** The due commands of leaderboards, and those that delete expired keys and free fields. */
     static List<Command<Leaderboards>> due(Leaderboards state, long nowNanos, int tombstonesKept) {
-        List<Command<Leaderboards>> due =
-                new ArrayList<>(state.lifecycle().due(nowNanos, tombstonesKept));
+        List<Command<Leaderboards>> due = new ArrayList<>(state.lifecycle().due(nowNanos, tombstonesKept));
         Keyspace committed = state.keys();
         for (KeyRow row : committed.expired(nowNanos / 1_000_000, DeleteKey.DUE_MAX)) {
             due.add(new DeleteKey(row.tenant(), row.id(), true));
@@ -47,14 +46,12 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         int left = PurgeFields.DUE_FIELDS_MAX;
         for (Keyspace.DeletedHash hash : committed.deleted(DeleteKey.DUE_MAX)) {
             for (long from = 0; left > 0; ) {
-                List<HashField> fields =
-                        committed.fields(hash.hash(), from, PurgeFields.FIELDS_MAX);
+                List<HashField> fields = committed.fields(hash.hash(), from, PurgeFields.FIELDS_MAX);
                 if (fields.isEmpty()) {
                     break;
                 }
-                due.add(
-                        new PurgeFields(
-                                hash.hash(), fields.stream().map(one -> one.id().name()).toList()));
+                due.add(new PurgeFields(
+                        hash.hash(), fields.stream().map(one -> one.id().name()).toList()));
                 from = fields.get(fields.size() - 1).order() + 1;
                 left -= fields.size();
             }
@@ -87,11 +84,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
             if (end <= now || (row.isEmpty() && state.find(name).isEmpty())) {
                 return Outcome.answered(number(MISSING));
             }
-            return Outcome.answered(
-                    number(
-                            end == KeyRow.NEVER
-                                    ? LASTING
-                                    : (end - now + unitMillis / 2) / unitMillis));
+            return Outcome.answered(number(end == KeyRow.NEVER ? LASTING : (end - now + unitMillis / 2) / unitMillis));
         }
     }
 
@@ -112,15 +105,13 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             Id128 name = Leaderboards.name(tenant, key);
-            Optional<KeyRow> row =
-                    state.keys().find(name).filter(one -> !isExpiry || one.hasExpired(moment));
+            Optional<KeyRow> row = state.keys().find(name).filter(one -> !isExpiry || one.hasExpired(moment));
             if (row.isEmpty()) {
                 return Outcome.answered(number(0));
             }
             Optional<Leaderboard> board = row.get().isHash() ? Optional.empty() : state.find(name);
             return Outcome.logged(
-                    board.map(one -> LeaderboardCommand.deletion(one, key))
-                            .orElse(new KeyEvent.KeyDeleted(this)));
+                    board.map(one -> LeaderboardCommand.deletion(one, key)).orElse(new KeyEvent.KeyDeleted(this)));
         }
     }
 
@@ -130,8 +121,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
      * @param isNewOnly whether a hash with that name prevents it
      */
     @Message(value = 0x0264, format = 3)
-    record RenameHash(int tenant, String key, String newKey, boolean isNewOnly)
-            implements KeyCommand {
+    record RenameHash(int tenant, String key, String newKey, boolean isNewOnly) implements KeyCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             if (state.keys().hash(Leaderboards.name(tenant, key), moment).isEmpty()) {

@@ -39,9 +39,7 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
 
         @Override
         public Answer answer(Leaderboards state, Moment moment) {
-            return cause.mode() == ChangeHash.Mode.HMSET
-                    ? KeyCommand.OK
-                    : KeyCommand.number(result);
+            return cause.mode() == ChangeHash.Mode.HMSET ? KeyCommand.OK : KeyCommand.number(result);
         }
     }
 
@@ -51,18 +49,9 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             Id128 name = Leaderboards.name(cause.tenant(), cause.key());
-            KeyRow row =
-                    state.keys()
-                            .hash(name, moment)
-                            .orElse(
-                                    new KeyRow(
-                                            name,
-                                            cause.tenant(),
-                                            cause.key(),
-                                            KeyRow.Contents.NONE,
-                                            0,
-                                            0,
-                                            0));
+            KeyRow row = state.keys()
+                    .hash(name, moment)
+                    .orElse(new KeyRow(name, cause.tenant(), cause.key(), KeyRow.Contents.NONE, 0, 0, 0));
             state.keys().put(row.changed(row.contents(), expiresAtMillis, moment));
         }
     }
@@ -72,9 +61,7 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     record KeyDeleted(KeyCommand.DeleteKey cause) implements KeyEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.keys()
-                    .find(Leaderboards.name(cause.tenant(), cause.key()))
-                    .ifPresent(state.keys()::delete);
+            state.keys().find(Leaderboards.name(cause.tenant(), cause.key())).ifPresent(state.keys()::delete);
         }
     }
 
@@ -83,8 +70,9 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     record HashRenamed(KeyCommand.RenameHash cause) implements KeyEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            KeyRow row =
-                    state.keys().find(Leaderboards.name(cause.tenant(), cause.key())).orElseThrow();
+            KeyRow row = state.keys()
+                    .find(Leaderboards.name(cause.tenant(), cause.key()))
+                    .orElseThrow();
             Id128 name = Leaderboards.name(cause.tenant(), cause.newKey());
             state.keys().rename(row, name, cause.newKey(), moment);
         }

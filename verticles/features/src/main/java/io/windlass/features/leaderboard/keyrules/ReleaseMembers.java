@@ -18,8 +18,7 @@ import java.util.Optional;
  * @param copied at most {@link ReplaceMembers#MEMBERS_MAX} members, with the scores of the copy
  */
 @Message(value = 0x0267, format = 3)
-public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member> copied)
-        implements KeyCommand {
+public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member> copied) implements KeyCommand {
     @Override
     public int bytes() {
         return KeyCommand.super.bytes() + copied.size() * ReplaceMembers.MEMBER_BYTES;
@@ -34,14 +33,11 @@ public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member>
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         Id128 name = Leaderboards.name(tenant, key);
         Members members = Members.of(state, name, moment);
-        List<Player> unchanged =
-                copied.stream()
-                        .filter(
-                                one ->
-                                        members.score(Leaderboards.member(name, one.name()))
-                                                .equals(Optional.of(one.score())))
-                        .map(one -> Player.of(tenant, key, one.name()))
-                        .toList();
+        List<Player> unchanged = copied.stream()
+                .filter(one ->
+                        members.score(Leaderboards.member(name, one.name())).equals(Optional.of(one.score())))
+                .map(one -> Player.of(tenant, key, one.name()))
+                .toList();
         return new RemoveMembers(tenant, key, unchanged).decide(state, moment);
     }
 }

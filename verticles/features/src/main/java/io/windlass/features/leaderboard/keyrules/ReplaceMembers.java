@@ -26,8 +26,7 @@ import java.util.Optional;
  *     empty if they get the scores that {@code added} has
  */
 @Message(value = 0x0266, format = 3)
-public record ReplaceMembers(
-        int tenant, String key, List<String> removed, List<Member> added, Optional<String> source)
+public record ReplaceMembers(int tenant, String key, List<String> removed, List<Member> added, Optional<String> source)
         implements KeyCommand {
     /** The limit of each list. With the longest names, the events take under half a mebibyte. */
     public static final int MEMBERS_MAX = 500;
@@ -40,8 +39,7 @@ public record ReplaceMembers(
         public static List<Member> among(Members members, Id128 key, List<String> names) {
             List<Member> present = new ArrayList<>();
             for (String name : names) {
-                members.score(Leaderboards.member(key, name))
-                        .ifPresent(score -> present.add(new Member(name, score)));
+                members.score(Leaderboards.member(key, name)).ifPresent(score -> present.add(new Member(name, score)));
             }
             return present;
         }
@@ -56,7 +54,8 @@ public record ReplaceMembers(
     @Override
     public boolean isFreeing(Leaderboards decided, boolean hasReserve) {
         return added.isEmpty()
-                || (source.isPresent() && decided.find(Leaderboards.name(tenant, key)).isPresent());
+                || (source.isPresent()
+                        && decided.find(Leaderboards.name(tenant, key)).isPresent());
     }
 
     @Override
@@ -65,9 +64,10 @@ public record ReplaceMembers(
         List<Command<Leaderboards>> parts = new ArrayList<>();
         parts.add(removal(key, removed));
         if (!scores.isEmpty()) {
-            parts.add(new PutScores(0, tenant, key, scores.stream().map(this::entry).toList()));
-            source.ifPresent(
-                    from -> parts.add(removal(from, scores.stream().map(Member::name).toList())));
+            parts.add(new PutScores(
+                    0, tenant, key, scores.stream().map(this::entry).toList()));
+            source.ifPresent(from ->
+                    parts.add(removal(from, scores.stream().map(Member::name).toList())));
         }
         List<Event<Leaderboards>> events = new ArrayList<>();
         for (Command<Leaderboards> part : parts) {
@@ -79,15 +79,15 @@ public record ReplaceMembers(
                 return outcome;
             }
         }
-        return events.isEmpty()
-                ? Outcome.answered(KeyCommand.number(0))
-                : new Outcome.Logged<>(events);
+        return events.isEmpty() ? Outcome.answered(KeyCommand.number(0)) : new Outcome.Logged<>(events);
     }
 
     private List<Member> present(Leaderboards state, String from, Moment moment) {
         Id128 name = Leaderboards.name(tenant, from);
         return Member.among(
-                Members.of(state, name, moment), name, added.stream().map(Member::name).toList());
+                Members.of(state, name, moment),
+                name,
+                added.stream().map(Member::name).toList());
     }
 
     private PutScores.Entry entry(Member member) {
@@ -96,6 +96,8 @@ public record ReplaceMembers(
 
     private RemoveMembers removal(String from, List<String> names) {
         return new RemoveMembers(
-                tenant, from, names.stream().map(one -> Player.of(tenant, from, one)).toList());
+                tenant,
+                from,
+                names.stream().map(one -> Player.of(tenant, from, one)).toList());
     }
 }

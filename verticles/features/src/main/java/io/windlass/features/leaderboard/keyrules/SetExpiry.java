@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param conditions the options of {@code EXPIRE} as bits
  */
 @Message(value = 0x0261, format = 3)
-public record SetExpiry(int tenant, String key, long millis, boolean isRelative, int conditions)
-        implements KeyCommand {
+public record SetExpiry(int tenant, String key, long millis, boolean isRelative, int conditions) implements KeyCommand {
     /** {@code NX}: only a key that does not expire. */
     public static final int IF_LASTING = 1;
 
@@ -50,9 +49,7 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
         Optional<Leaderboard> board = state.find(name);
         long now = KeyRow.millis(moment);
         long after = isRelative ? now + Math.min(millis, KeyRow.NEVER - 1 - now) : millis;
-        boolean isMissing =
-                row.isEmpty()
-                        && (board.isEmpty() || state.keys().hasLeaderboardExpired(name, moment));
+        boolean isMissing = row.isEmpty() && (board.isEmpty() || state.keys().hasLeaderboardExpired(name, moment));
         if (isMissing || !isWanted(row.map(KeyRow::expiresAtMillis).orElse(KeyRow.NEVER), after)) {
             return Outcome.answered(KeyCommand.number(0));
         }
@@ -70,10 +67,9 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
     }
 
     private boolean isWanted(long before, long after) {
-        int met =
-                (before == KeyRow.NEVER ? IF_LASTING : IF_EXPIRING)
-                        | (after > before ? IF_LATER : 0)
-                        | (after < before ? IF_EARLIER : 0);
+        int met = (before == KeyRow.NEVER ? IF_LASTING : IF_EXPIRING)
+                | (after > before ? IF_LATER : 0)
+                | (after < before ? IF_EARLIER : 0);
         return (conditions & ~met) == 0;
     }
 }

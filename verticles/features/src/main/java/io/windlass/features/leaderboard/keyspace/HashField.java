@@ -8,8 +8,7 @@ import io.windlass.kernel.record.RecordTable;
  * @param order its number within the hash, from 1, in the order of insertion
  */
 public record HashField(Id id, int tenant, long order, String value) {
-    static final RecordTable<Id, HashField> ROWS =
-            RecordTable.of("redis-hash-fields", Id.class, HashField.class);
+    static final RecordTable<Id, HashField> ROWS = RecordTable.of("redis-hash-fields", Id.class, HashField.class);
 
     /** The key of a field; see {@link KeyRow.Contents#hash}. */
     public record Id(long hash, String name) {}

@@ -9,8 +9,7 @@ public enum KeyRejection implements Rejection {
     CROSS_SLOT(1142, "CROSSSLOT Keys in request don't hash to the same slot"),
     FIELD_NOT_INTEGER(1143, "hash value is not an integer"),
     FIELD_OUT_OF_RANGE(1144, "increment or decrement would overflow"),
-    LEADERBOARD_CANNOT_EXPIRE(
-            1145, "a leaderboard with settings or seasons cannot expire: delete it over HTTP");
+    LEADERBOARD_CANNOT_EXPIRE(1145, "a leaderboard with settings or seasons cannot expire: delete it over HTTP");
 
     private final Terms terms;
 

@@ -14,17 +14,10 @@ import io.windlass.kernel.rule.Moment;
  * @param expiresAtMillis milliseconds since 1970, or {@link #NEVER}
  */
 public record KeyRow(
-        Id128 name,
-        int tenant,
-        String id,
-        Contents contents,
-        long namedAt,
-        long changedAt,
-        long expiresAtMillis) {
+        Id128 name, int tenant, String id, Contents contents, long namedAt, long changedAt, long expiresAtMillis) {
     public static final long NEVER = Long.MAX_VALUE;
 
-    static final RecordTable<Id128, KeyRow> ROWS =
-            RecordTable.of("redis-keys", Id128.class, KeyRow.class);
+    static final RecordTable<Id128, KeyRow> ROWS = RecordTable.of("redis-keys", Id128.class, KeyRow.class);
 
     /**
      * The fields of a hash.

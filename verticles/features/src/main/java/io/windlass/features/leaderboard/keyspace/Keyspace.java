@@ -41,16 +41,9 @@ public final class Keyspace {
         keys = KeyRow.ROWS.in(source);
         fields = HashField.ROWS.in(source);
         deleted = DeletedHash.ROWS.in(source);
-        hashesByTenant =
-                new GroupIndex<>(
-                        keys,
-                        row -> row.isHash() ? row.tenant() : GroupIndex.NONE,
-                        KeyRow::namedAt);
-        byExpiry =
-                new GroupIndex<>(
-                        keys,
-                        row -> row.expiresAtMillis() == KeyRow.NEVER ? GroupIndex.NONE : 0,
-                        KeyRow::expiresAtMillis);
+        hashesByTenant = new GroupIndex<>(keys, row -> row.isHash() ? row.tenant() : GroupIndex.NONE, KeyRow::namedAt);
+        byExpiry = new GroupIndex<>(
+                keys, row -> row.expiresAtMillis() == KeyRow.NEVER ? GroupIndex.NONE : 0, KeyRow::expiresAtMillis);
         fieldsByHash = new GroupIndex<>(fields, field -> field.id().hash(), HashField::order);
         oldestDeleted = deleted.sortedBy(DeletedHash::hash);
         keys.follow(counts);
@@ -71,9 +64,7 @@ public final class Keyspace {
     /** The hash with this name, unless it has expired. */
     public Optional<KeyRow> hash(Id128 name, Moment moment) {
         Optional<KeyRow> row = find(name);
-        return row.isPresent() && row.get().isHash() && !row.get().hasExpired(moment)
-                ? row
-                : Optional.empty();
+        return row.isPresent() && row.get().isHash() && !row.get().hasExpired(moment) ? row : Optional.empty();
     }
 
     /** Whether the leaderboard with this name has expired and waits for its deletion. */
@@ -150,9 +141,7 @@ public final class Keyspace {
         Optional<HashField> old = field(before.hash(), name);
         long order = old.map(HashField::order).orElse(before.added() + 1);
         fields.put(new HashField(new HashField.Id(before.hash(), name), tenant, order, value));
-        return old.isPresent()
-                ? before
-                : new KeyRow.Contents(before.hash(), before.size() + 1, order);
+        return old.isPresent() ? before : new KeyRow.Contents(before.hash(), before.size() + 1, order);
     }
 
     /** Removes a field and returns the new contents of its hash. Called by events only. */

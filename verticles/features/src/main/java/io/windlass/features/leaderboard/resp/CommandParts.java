@@ -36,9 +36,7 @@ final class CommandParts {
         for (int next = before; next < arguments.size(); ) {
             List<String> part = new ArrayList<>(arguments.subList(0, before));
             int end = Math.min(next + MEMBERS_MAX * words, arguments.size());
-            for (int bytes = 0;
-                    next < end && (bytes < BYTES_MAX || (next - before) % words != 0);
-                    next++) {
+            for (int bytes = 0; next < end && (bytes < BYTES_MAX || (next - before) % words != 0); next++) {
                 part.add(arguments.get(next));
                 bytes += arguments.get(next).length();
             }

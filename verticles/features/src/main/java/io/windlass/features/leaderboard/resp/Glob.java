@@ -20,8 +20,7 @@ record Glob(String pattern) {
 
     /** Matches the UTF-8 of a key or member. */
     boolean matchesName(String name) {
-        return matches(
-                new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        return matches(new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
     }
 
     /** Matches a text with one character per byte. */

@@ -23,13 +23,12 @@ final class HashCommands {
 
     private static final String PAIRS = "key field value [field value ...]";
 
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    change(Mode.HSET, PAIRS, "players u1 Ann u2 Bob"),
-                    change(Mode.HMSET, PAIRS, "players u3 7"),
-                    change(Mode.HSETNX, "key field value", "players u4 Eve"),
-                    change(Mode.HINCRBY, "key field increment", "players u3 -2"),
-                    change(Mode.HDEL, "key field [field ...]", "players u1 u3"));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            change(Mode.HSET, PAIRS, "players u1 Ann u2 Bob"),
+            change(Mode.HMSET, PAIRS, "players u3 7"),
+            change(Mode.HSETNX, "key field value", "players u4 Eve"),
+            change(Mode.HINCRBY, "key field increment", "players u3 -2"),
+            change(Mode.HDEL, "key field [field ...]", "players u1 u3"));
 
     private HashCommands() {}
 
@@ -40,37 +39,28 @@ final class HashCommands {
                 usage,
                 List.of(example),
                 (tenant, arguments) -> read(mode, tenant, new RedisArguments(arguments)),
-                words ->
-                        usage.contains("[")
-                                ? CommandParts.ofMembers(words, 1, mode == Mode.HDEL ? 1 : 2)
-                                : List.of(words));
+                words -> usage.contains("[")
+                        ? CommandParts.ofMembers(words, 1, mode == Mode.HDEL ? 1 : 2)
+                        : List.of(words));
     }
 
-    private static Read<Verb.Demand<Leaderboards>> read(
-            Mode mode, int tenant, RedisArguments words) {
+    private static Read<Verb.Demand<Leaderboards>> read(Mode mode, int tenant, RedisArguments words) {
         String key = words.id(LeaderboardFields.KEY);
         boolean isSingle = mode == Mode.HSETNX || mode == Mode.HINCRBY;
         if (mode != Mode.HDEL && words.left() % 2 != 0) {
-            words.refuse(
-                    "wrong number of arguments for '"
-                            + mode.name().toLowerCase(Locale.ROOT)
-                            + "' command");
+            words.refuse("wrong number of arguments for '" + mode.name().toLowerCase(Locale.ROOT) + "' command");
         }
         List<ChangeHash.Pair> pairs = new ArrayList<>();
         do {
             String field = words.bytes("field", FIELD_BYTES_MAX);
-            String value =
-                    switch (mode) {
-                        case HDEL -> "";
-                        case HINCRBY -> Long.toString(words.number("increment"));
-                        default -> words.bytes("value", VALUE_BYTES_MAX);
-                    };
+            String value = switch (mode) {
+                case HDEL -> "";
+                case HINCRBY -> Long.toString(words.number("increment"));
+                default -> words.bytes("value", VALUE_BYTES_MAX);
+            };
             pairs.add(new ChangeHash.Pair(field, value));
         } while (!isSingle && words.hasMore());
-        return words.end(
-                () ->
-                        new Verb.Intent<>(
-                                Route.of(tenant, key),
-                                new ChangeHash(tenant, key, mode, pairs, Optional.empty())));
+        return words.end(() ->
+                new Verb.Intent<>(Route.of(tenant, key), new ChangeHash(tenant, key, mode, pairs, Optional.empty())));
     }
 }

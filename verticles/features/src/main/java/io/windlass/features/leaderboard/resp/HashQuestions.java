@@ -25,43 +25,22 @@ final class HashQuestions {
     /** The fields that are read at once. With the longest values they take 8 mebibytes. */
     private static final int PAGE = 250;
 
-    private static final Answer TOO_LONG =
-            RedisArguments.refusal(
-                    "a reply has at most "
-                            + FIELDS_MAX
-                            + " fields and "
-                            + REPLY_BYTES_MAX
-                            + " bytes: use HSCAN");
+    private static final Answer TOO_LONG = RedisArguments.refusal(
+            "a reply has at most " + FIELDS_MAX + " fields and " + REPLY_BYTES_MAX + " bytes: use HSCAN");
 
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    ask(
-                            "HGET",
-                            "key field",
-                            "players u1",
-                            words -> one(words, found -> Answer.done(value(found)))),
-                    ask(
-                            "HEXISTS",
-                            "key field",
-                            "players u1",
-                            words ->
-                                    one(
-                                            words,
-                                            found -> KeyCommand.number(found.isPresent() ? 1 : 0))),
-                    ask("HMGET", "key field [field ...]", "players u1 u9", HashQuestions::some),
-                    ask(
-                            "HLEN",
-                            "key",
-                            "players",
-                            words -> (keys, hash) -> KeyCommand.number(hash.size())),
-                    ask("HGETALL", "key", "players", words -> all(RespCommand.MAP, true, true)),
-                    ask("HKEYS", "key", "players", words -> all("fields", true, false)),
-                    ask("HVALS", "key", "players", words -> all("values", false, true)),
-                    ask(
-                            "HSCAN",
-                            "key " + ScanOptions.USAGE,
-                            "players 0 MATCH u* COUNT 2",
-                            HashQuestions::scan));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            ask("HGET", "key field", "players u1", words -> one(words, found -> Answer.done(value(found)))),
+            ask(
+                    "HEXISTS",
+                    "key field",
+                    "players u1",
+                    words -> one(words, found -> KeyCommand.number(found.isPresent() ? 1 : 0))),
+            ask("HMGET", "key field [field ...]", "players u1 u9", HashQuestions::some),
+            ask("HLEN", "key", "players", words -> (keys, hash) -> KeyCommand.number(hash.size())),
+            ask("HGETALL", "key", "players", words -> all(RespCommand.MAP, true, true)),
+            ask("HKEYS", "key", "players", words -> all("fields", true, false)),
+            ask("HVALS", "key", "players", words -> all("values", false, true)),
+            ask("HSCAN", "key " + ScanOptions.USAGE, "players 0 MATCH u* COUNT 2", HashQuestions::scan));
 
     private HashQuestions() {}
 
@@ -72,23 +51,17 @@ final class HashQuestions {
 
     private static RespCommand<Leaderboards> ask(
             String name, String usage, String example, Function<RedisArguments, Reply> reader) {
-        return KeyQuestions.ask(
-                name,
-                usage,
-                example,
-                (words, key) -> {
-                    Reply reply = reader.apply(words);
-                    return (state, now) -> {
-                        Optional<KeyRow> hash = state.keys().hash(key, now);
-                        return new Finding.Found<>(
-                                Members.of(state, key, now).size() > 0
-                                        ? Answer.rejected(KeyRejection.WRONG_TYPE)
-                                        : reply.of(
-                                                state.keys(),
-                                                hash.map(KeyRow::contents)
-                                                        .orElse(KeyRow.Contents.NONE)));
-                    };
-                });
+        return KeyQuestions.ask(name, usage, example, (words, key) -> {
+            Reply reply = reader.apply(words);
+            return (state, now) -> {
+                Optional<KeyRow> hash = state.keys().hash(key, now);
+                return new Finding.Found<>(
+                        Members.of(state, key, now).size() > 0
+                                ? Answer.rejected(KeyRejection.WRONG_TYPE)
+                                : reply.of(
+                                        state.keys(), hash.map(KeyRow::contents).orElse(KeyRow.Contents.NONE)));
+            };
+        });
     }
 
     private static Reply one(RedisArguments words, Function<Optional<HashField>, Answer> answer) {

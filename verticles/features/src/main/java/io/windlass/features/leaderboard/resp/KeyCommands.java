@@ -20,34 +20,25 @@ final class KeyCommands {
     private static final int SECOND = 1_000;
     private static final String CONDITIONS = " [NX|XX|GT|LT]";
 
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    delete("DEL", "chess"),
-                    delete("UNLINK", "players"),
-                    expire("EXPIRE", "seconds", SECOND, "chess 60"),
-                    expire("PEXPIRE", "milliseconds", 1, "players 500 NX"),
-                    expire("EXPIREAT", "unix-time-seconds", SECOND, "chess:old 1"),
-                    expire("PEXPIREAT", "unix-time-milliseconds", 1, "players 4102444800000 GT"),
-                    command(
-                            "PERSIST",
-                            Scope.SCORE,
-                            "key",
-                            "players",
-                            (words, key) ->
-                                    partitions ->
-                                            read(
-                                                    key,
-                                                    found ->
-                                                            found.expires()
-                                                                    ? key.finish(
-                                                                            SetExpiry.never(
-                                                                                    key.tenant(),
-                                                                                    key.key()))
-                                                                    : done(0))),
-                    timeLeft("TTL", SECOND),
-                    timeLeft("PTTL", 1),
-                    rename("RENAME", false, "chess chess:old"),
-                    rename("RENAMENX", true, "players players:old"));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            delete("DEL", "chess"),
+            delete("UNLINK", "players"),
+            expire("EXPIRE", "seconds", SECOND, "chess 60"),
+            expire("PEXPIRE", "milliseconds", 1, "players 500 NX"),
+            expire("EXPIREAT", "unix-time-seconds", SECOND, "chess:old 1"),
+            expire("PEXPIREAT", "unix-time-milliseconds", 1, "players 4102444800000 GT"),
+            command(
+                    "PERSIST",
+                    Scope.SCORE,
+                    "key",
+                    "players",
+                    (words, key) -> partitions -> read(
+                            key,
+                            found -> found.expires() ? key.finish(SetExpiry.never(key.tenant(), key.key())) : done(0))),
+            timeLeft("TTL", SECOND),
+            timeLeft("PTTL", 1),
+            rename("RENAME", false, "chess chess:old"),
+            rename("RENAMENX", true, "players players:old"));
 
     private KeyCommands() {}
 
@@ -65,16 +56,13 @@ final class KeyCommands {
                 (tenant, arguments) -> {
                     RedisArguments words = new RedisArguments(arguments);
                     Plan<Leaderboards> plan =
-                            reader.apply(
-                                    words,
-                                    new KeySteps(tenant, words.sought(LeaderboardFields.KEY)));
+                            reader.apply(words, new KeySteps(tenant, words.sought(LeaderboardFields.KEY)));
                     return words.end(() -> new Verb.Planned<>(plan));
                 },
                 usage.contains("[key ...]") ? CommandParts::ofKeys : List::of);
     }
 
-    private static Step<Leaderboards> read(
-            KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
+    private static Step<Leaderboards> read(KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
         return KeyState.read(key.tenant(), key.key(), then);
     }
 
@@ -84,39 +72,20 @@ final class KeyCommands {
 
     private static RespCommand<Leaderboards> delete(String name, String example) {
         return command(
-                name,
-                Scope.SCORE,
-                "key [key ...]",
-                example,
-                (words, key) -> partitions -> read(key, key::delete));
+                name, Scope.SCORE, "key [key ...]", example, (words, key) -> partitions -> read(key, key::delete));
     }
 
-    private static RespCommand<Leaderboards> expire(
-            String name, String unit, int unitMillis, String example) {
-        return command(
-                name,
-                Scope.SCORE,
-                "key " + unit + CONDITIONS,
-                example,
-                (words, key) -> {
-                    long time = words.number(unit);
-                    int conditions = conditions(words);
-                    if (time >= KeyRow.NEVER / unitMillis || time < Long.MIN_VALUE / unitMillis) {
-                        words.refuse(
-                                "invalid expire time in '"
-                                        + name.toLowerCase(Locale.ROOT)
-                                        + "' command");
-                    }
-                    SetExpiry command =
-                            new SetExpiry(
-                                    key.tenant(),
-                                    key.key(),
-                                    time * unitMillis,
-                                    !name.endsWith("AT"),
-                                    conditions);
-                    return partitions ->
-                            read(key, found -> found.exists() ? key.finish(command) : done(0));
-                });
+    private static RespCommand<Leaderboards> expire(String name, String unit, int unitMillis, String example) {
+        return command(name, Scope.SCORE, "key " + unit + CONDITIONS, example, (words, key) -> {
+            long time = words.number(unit);
+            int conditions = conditions(words);
+            if (time >= KeyRow.NEVER / unitMillis || time < Long.MIN_VALUE / unitMillis) {
+                words.refuse("invalid expire time in '" + name.toLowerCase(Locale.ROOT) + "' command");
+            }
+            SetExpiry command =
+                    new SetExpiry(key.tenant(), key.key(), time * unitMillis, !name.endsWith("AT"), conditions);
+            return partitions -> read(key, found -> found.exists() ? key.finish(command) : done(0));
+        });
     }
 
     private static int conditions(RedisArguments words) {
@@ -131,9 +100,7 @@ final class KeyCommands {
             } else if (words.take("LT")) {
                 conditions |= SetExpiry.IF_EARLIER;
             } else {
-                words.refuse(
-                        "Unsupported option "
-                                + words.bytes("option", HashCommands.FIELD_BYTES_MAX));
+                words.refuse("Unsupported option " + words.bytes("option", HashCommands.FIELD_BYTES_MAX));
             }
         }
         if ((conditions & SetExpiry.IF_LASTING) != 0 && conditions != SetExpiry.IF_LASTING) {
@@ -163,17 +130,13 @@ final class KeyCommands {
                 : done(KeyCommand.ReadExpiry.LASTING);
     }
 
-    private static RespCommand<Leaderboards> rename(
-            String name, boolean isNewOnly, String example) {
+    private static RespCommand<Leaderboards> rename(String name, boolean isNewOnly, String example) {
         return command(
                 name,
                 Scope.SCORE,
                 "key newkey",
                 example,
                 (words, key) ->
-                        new Rename(
-                                key,
-                                new KeySteps(key.tenant(), words.id(LeaderboardFields.KEY)),
-                                isNewOnly));
+                        new Rename(key, new KeySteps(key.tenant(), words.id(LeaderboardFields.KEY)), isNewOnly));
     }
 }

@@ -26,12 +26,11 @@ import java.util.Optional;
  * just like an empty sorted set in Redis.
  */
 final class KeyQuestions {
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    eachKey(ofAnyType("EXISTS", "key [key ...]", KeyQuestions::exists)),
-                    ofAnyType("TYPE", "key", KeyQuestions::type),
-                    eachKey(ofAnyType(RespCommand.WATCH, "key [key ...]", KeyQuestions::version)),
-                    new RespCommand<>("DBSIZE", Scope.READ, "", List.of(), KeyQuestions::countAll));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            eachKey(ofAnyType("EXISTS", "key [key ...]", KeyQuestions::exists)),
+            ofAnyType("TYPE", "key", KeyQuestions::type),
+            eachKey(ofAnyType(RespCommand.WATCH, "key [key ...]", KeyQuestions::version)),
+            new RespCommand<>("DBSIZE", Scope.READ, "", List.of(), KeyQuestions::countAll));
 
     private KeyQuestions() {}
 
@@ -46,19 +45,13 @@ final class KeyQuestions {
 
     /** A command that reads the key of its first argument. */
     static RespCommand<Leaderboards> ask(String name, String usage, String example, Reader reader) {
-        return new RespCommand<>(
-                name,
-                Scope.READ,
-                usage,
-                List.of(example),
-                (tenant, arguments) -> {
-                    RedisArguments words = new RedisArguments(arguments);
-                    String key = words.sought(LeaderboardFields.KEY);
-                    Question<Leaderboards> question =
-                            reader.read(words, Leaderboards.name(tenant, key));
+        return new RespCommand<>(name, Scope.READ, usage, List.of(example), (tenant, arguments) -> {
+            RedisArguments words = new RedisArguments(arguments);
+            String key = words.sought(LeaderboardFields.KEY);
+            Question<Leaderboards> question = reader.read(words, Leaderboards.name(tenant, key));
 
-                    return words.end(() -> new Verb.Inquiry<>(Route.of(tenant, key), question));
-                });
+            return words.end(() -> new Verb.Inquiry<>(Route.of(tenant, key), question));
+        });
     }
 
     private static RespCommand<Leaderboards> ofAnyType(String name, String usage, Reply reply) {
@@ -66,24 +59,16 @@ final class KeyQuestions {
                 name,
                 usage,
                 "chess",
-                (words, key) ->
-                        (state, now) ->
-                                new Finding.Found<>(
-                                        Members.of(state, key, now).isRankedHere()
-                                                ? reply.of(state, key, now)
-                                                : Answer.rejected(
-                                                        LeaderboardRejection.LEADERBOARD_SPREAD)));
+                (words, key) -> (state, now) -> new Finding.Found<>(
+                        Members.of(state, key, now).isRankedHere()
+                                ? reply.of(state, key, now)
+                                : Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD)));
     }
 
     /** Extends a single-key command to many keys, which may be in different partitions. */
     private static RespCommand<Leaderboards> eachKey(RespCommand<Leaderboards> one) {
         return new RespCommand<>(
-                one.name(),
-                one.access(),
-                one.usage(),
-                one.examples(),
-                one.reader(),
-                CommandParts::ofKeys);
+                one.name(), one.access(), one.usage(), one.examples(), one.reader(), CommandParts::ofKeys);
     }
 
     private static Answer exists(Leaderboards state, Id128 key, Moment now) {
@@ -96,13 +81,12 @@ final class KeyQuestions {
     }
 
     private static Answer version(Leaderboards state, Id128 key, Moment now) {
-        String version =
-                Members.of(state, key, now).version()
-                        + state.keys()
-                                .find(key)
-                                .filter(row -> !row.hasExpired(now))
-                                .map(row -> "/" + row.changedAt())
-                                .orElse("");
+        String version = Members.of(state, key, now).version()
+                + state.keys()
+                        .find(key)
+                        .filter(row -> !row.hasExpired(now))
+                        .map(row -> "/" + row.changedAt())
+                        .orElse("");
         return Answer.done(out -> out.text("version", version));
     }
 
@@ -116,16 +100,10 @@ final class KeyQuestions {
 
         @Override
         public Long read(Leaderboards state, Moment now) {
-            long expired =
-                    state.keys().expired(KeyRow.millis(now), EXPIRED_MAX).stream()
-                            .filter(row -> row.tenant() == tenant)
-                            .filter(
-                                    row ->
-                                            row.isHash()
-                                                    || new Members(state, state.find(row.name()))
-                                                                    .size()
-                                                            > 0)
-                            .count();
+            long expired = state.keys().expired(KeyRow.millis(now), EXPIRED_MAX).stream()
+                    .filter(row -> row.tenant() == tenant)
+                    .filter(row -> row.isHash() || new Members(state, state.find(row.name())).size() > 0)
+                    .count();
             return state.countWithMembers(tenant) + state.keys().countHashes(tenant) - expired;
         }
     }

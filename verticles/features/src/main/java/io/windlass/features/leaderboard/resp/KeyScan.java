@@ -22,39 +22,22 @@ import java.util.Optional;
  * a JavaScript number holds exactly. Used by one request, on one thread at a time.
  */
 final class KeyScan implements Plan<Leaderboards> {
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    new RespCommand<>(
-                            "SCAN",
-                            Scope.READ,
-                            ScanOptions.USAGE + " [TYPE type]",
-                            List.of("0", "0 MATCH ch* COUNT 1 TYPE zset"),
-                            (tenant, arguments) -> {
-                                RedisArguments words = new RedisArguments(arguments);
-                                ScanOptions options = ScanOptions.read(words, true);
-                                return words.end(
-                                        () ->
-                                                new Verb.Planned<>(
-                                                        new KeyScan(tenant, options, false)));
-                            }),
-                    new RespCommand<>(
-                            "KEYS",
-                            Scope.READ,
-                            "pattern",
-                            List.of("*"),
-                            (tenant, arguments) -> {
-                                RedisArguments words = new RedisArguments(arguments);
-                                ScanOptions options =
-                                        new ScanOptions(
-                                                0,
-                                                Glob.read(words),
-                                                ScanOptions.COUNT_MAX,
-                                                Optional.empty());
-                                return words.end(
-                                        () ->
-                                                new Verb.Planned<>(
-                                                        new KeyScan(tenant, options, true)));
-                            }));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            new RespCommand<>(
+                    "SCAN",
+                    Scope.READ,
+                    ScanOptions.USAGE + " [TYPE type]",
+                    List.of("0", "0 MATCH ch* COUNT 1 TYPE zset"),
+                    (tenant, arguments) -> {
+                        RedisArguments words = new RedisArguments(arguments);
+                        ScanOptions options = ScanOptions.read(words, true);
+                        return words.end(() -> new Verb.Planned<>(new KeyScan(tenant, options, false)));
+                    }),
+            new RespCommand<>("KEYS", Scope.READ, "pattern", List.of("*"), (tenant, arguments) -> {
+                RedisArguments words = new RedisArguments(arguments);
+                ScanOptions options = new ScanOptions(0, Glob.read(words), ScanOptions.COUNT_MAX, Optional.empty());
+                return words.end(() -> new Verb.Planned<>(new KeyScan(tenant, options, true)));
+            }));
 
     private static final int SECTIONS = 2 * 4_096;
     private static final int KEYS_MAX = 100_000;
@@ -85,31 +68,26 @@ final class KeyScan implements Plan<Leaderboards> {
     private Step<Leaderboards> read(int section, long position) {
         if (section >= sections) {
             return new Done<>(
-                    isWhole
-                            ? Answer.done(out -> out.texts("keys", keys))
-                            : ScanOptions.answer(0, "keys", keys));
+                    isWhole ? Answer.done(out -> out.texts("keys", keys)) : ScanOptions.answer(0, "keys", keys));
         }
         if (keys.size() > KEYS_MAX) {
-            return new Done<>(
-                    RedisArguments.refusal("more than " + KEYS_MAX + " keys match: use SCAN"));
+            return new Done<>(RedisArguments.refusal("more than " + KEYS_MAX + " keys match: use SCAN"));
         }
         if (!isWhole && examined >= options.count()) {
             return new Done<>(ScanOptions.answer(position * SECTIONS + section, "keys", keys));
         }
         boolean isOfHashes = section % 2 == 1;
-        if (options.type().filter(type -> !type.equals(isOfHashes ? "hash" : "zset")).isPresent()) {
+        if (options.type()
+                .filter(type -> !type.equals(isOfHashes ? "hash" : "zset"))
+                .isPresent()) {
             return read(section + 1, 0);
         }
-        ListKeys list =
-                new ListKeys(tenant, isOfHashes, position, options.count(), options.match());
-        return new Ask<>(
-                Map.of(section / 2, list.into(found -> batch = found)),
-                Plan.ifAccepted(
-                        () -> {
-                            keys.addAll(batch.keys);
-                            examined += batch.examined;
-                            return read(batch.next == 0 ? section + 1 : section, batch.next);
-                        }));
+        ListKeys list = new ListKeys(tenant, isOfHashes, position, options.count(), options.match());
+        return new Ask<>(Map.of(section / 2, list.into(found -> batch = found)), Plan.ifAccepted(() -> {
+            keys.addAll(batch.keys);
+            examined += batch.examined;
+            return read(batch.next == 0 ? section + 1 : section, batch.next);
+        }));
     }
 
     /** The matching keys of one step; {@code next} is 0 at the end of the section. */
@@ -122,7 +100,10 @@ final class KeyScan implements Plan<Leaderboards> {
             if (isOfHashes) {
                 List<KeyRow> rows = state.keys().hashes(tenant, from, count);
                 return batch(
-                        rows.stream().filter(row -> !row.hasExpired(now)).map(KeyRow::id).toList(),
+                        rows.stream()
+                                .filter(row -> !row.hasExpired(now))
+                                .map(KeyRow::id)
+                                .toList(),
                         rows.size() < count ? 0 : rows.get(count - 1).namedAt() + 1);
             }
             List<String> ids = new ArrayList<>();
@@ -141,10 +122,7 @@ final class KeyScan implements Plan<Leaderboards> {
         }
 
         private Batch batch(List<String> ids, long next) {
-            return new Batch(
-                    ids.stream().filter(match::matchesName).toList(),
-                    next == 0 ? ids.size() : count,
-                    next);
+            return new Batch(ids.stream().filter(match::matchesName).toList(), next == 0 ? ids.size() : count, next);
         }
     }
 }

@@ -30,12 +30,7 @@ import java.util.function.Supplier;
  * @param mayExpire false for a leaderboard with settings or seasons
  * @param members those of a sorted set, the highest score first, if they were asked for
  */
-record KeyState(
-        String type,
-        long expiresAtMillis,
-        int size,
-        boolean mayExpire,
-        List<ReplaceMembers.Member> members) {
+record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, List<ReplaceMembers.Member> members) {
     static final String NONE = "none";
     static final String ZSET = "zset";
     static final String HASH = "hash";
@@ -48,11 +43,8 @@ record KeyState(
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
 
-    private static final Answer TOO_MANY =
-            RedisArguments.refusal(
-                    "the command reads at most "
-                            + MEMBERS_MAX
-                            + " members of its sources, and replaces at most as many");
+    private static final Answer TOO_MANY = RedisArguments.refusal(
+            "the command reads at most " + MEMBERS_MAX + " members of its sources, and replaces at most as many");
 
     static String typeOf(Leaderboards state, Id128 name, Moment now) {
         if (state.keys().hash(name, now).isPresent()) {
@@ -74,8 +66,7 @@ record KeyState(
     }
 
     /** The step that reads a key without its members. */
-    static Plan.Step<Leaderboards> read(
-            int tenant, String key, Function<KeyState, Plan.Step<Leaderboards>> then) {
+    static Plan.Step<Leaderboards> read(int tenant, String key, Function<KeyState, Plan.Step<Leaderboards>> then) {
         return read(tenant, key, NO_MEMBERS, then);
     }
 
@@ -90,31 +81,17 @@ record KeyState(
     /** The step that reads a key with its members, and refuses more than {@code limit}. */
     static Plan.Step<Leaderboards> read(
             int tenant, String key, int limit, Function<KeyState, Plan.Step<Leaderboards>> then) {
-        return ask(
-                tenant,
-                key,
-                new ReadKey(Leaderboards.name(tenant, key), limit, Optional.empty()),
-                then);
+        return ask(tenant, key, new ReadKey(Leaderboards.name(tenant, key), limit, Optional.empty()), then);
     }
 
     /** The step that reads a key with those of {@code names} that it has, however large it is. */
     static Plan.Step<Leaderboards> readAmong(
-            int tenant,
-            String key,
-            List<String> names,
-            Function<KeyState, Plan.Step<Leaderboards>> then) {
-        return ask(
-                tenant,
-                key,
-                new ReadKey(Leaderboards.name(tenant, key), NO_MEMBERS, Optional.of(names)),
-                then);
+            int tenant, String key, List<String> names, Function<KeyState, Plan.Step<Leaderboards>> then) {
+        return ask(tenant, key, new ReadKey(Leaderboards.name(tenant, key), NO_MEMBERS, Optional.of(names)), then);
     }
 
     private static Plan.Step<Leaderboards> ask(
-            int tenant,
-            String key,
-            ReadKey lookup,
-            Function<KeyState, Plan.Step<Leaderboards>> then) {
+            int tenant, String key, ReadKey lookup, Function<KeyState, Plan.Step<Leaderboards>> then) {
         KeyState[] found = new KeyState[1];
         return new Plan.Query<>(
                 new Verb.Inquiry<>(Route.of(tenant, key), lookup.into(one -> found[0] = one)),
@@ -127,28 +104,21 @@ record KeyState(
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<KeyState> found) {
             Members members = Members.of(state, name, now);
             if (!members.isRankedHere()) {
-                return new Finding.Found<>(
-                        Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
+                return new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
             }
             if (limit != NO_MEMBERS && members.size() > limit) {
                 return new Finding.Found<>(TOO_MANY);
             }
-            long expiry =
-                    state.keys()
-                            .find(name)
-                            .filter(row -> !row.isHash() || !row.hasExpired(now))
-                            .map(KeyRow::expiresAtMillis)
-                            .orElse(KeyRow.NEVER);
-            boolean mayExpire =
-                    members.leaderboard().map(row -> SetExpiry.isPlain(state, row)).orElse(true);
+            long expiry = state.keys()
+                    .find(name)
+                    .filter(row -> !row.isHash() || !row.hasExpired(now))
+                    .map(KeyRow::expiresAtMillis)
+                    .orElse(KeyRow.NEVER);
+            boolean mayExpire = members.leaderboard()
+                    .map(row -> SetExpiry.isPlain(state, row))
+                    .orElse(true);
             return Lookup.done(
-                    found,
-                    new KeyState(
-                            typeOf(state, name, now),
-                            expiry,
-                            members.size(),
-                            mayExpire,
-                            wanted(members)));
+                    found, new KeyState(typeOf(state, name, now), expiry, members.size(), mayExpire, wanted(members)));
         }
 
         private List<ReplaceMembers.Member> wanted(Members members) {
@@ -158,7 +128,8 @@ record KeyState(
             return limit == NO_MEMBERS
                     ? List.of()
                     : members.read(0, members.size()).stream()
-                            .map(one -> new ReplaceMembers.Member(one.user(), one.points().first()))
+                            .map(one -> new ReplaceMembers.Member(
+                                    one.user(), one.points().first()))
                             .toList();
         }
     }

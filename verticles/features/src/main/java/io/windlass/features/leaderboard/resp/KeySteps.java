@@ -19,14 +19,12 @@ import java.util.stream.Collectors;
 record KeySteps(int tenant, String key) {
     /** Submits a command to the key's partition, and goes on if it is accepted. */
     Step<Leaderboards> execute(KeyCommand command, Supplier<Step<Leaderboards>> then) {
-        return new Plan.Execute<>(
-                new Verb.Intent<>(Route.of(tenant, key), command), Plan.ifAccepted(then));
+        return new Plan.Execute<>(new Verb.Intent<>(Route.of(tenant, key), command), Plan.ifAccepted(then));
     }
 
     /** Submits a command, whose answer ends the plan. */
     Step<Leaderboards> finish(KeyCommand command) {
-        return new Plan.Execute<>(
-                new Verb.Intent<>(Route.of(tenant, key), command), Plan.Done::new);
+        return new Plan.Execute<>(new Verb.Intent<>(Route.of(tenant, key), command), Plan.Done::new);
     }
 
     /**
@@ -36,18 +34,11 @@ record KeySteps(int tenant, String key) {
     Step<Leaderboards> delete(KeyState found) {
         Answer answer = KeyCommand.number(found.exists() ? 1 : 0);
         if (found.isHash() || found.expires()) {
-            return execute(
-                    new KeyCommand.DeleteKey(tenant, key, false), () -> new Plan.Done<>(answer));
+            return execute(new KeyCommand.DeleteKey(tenant, key, false), () -> new Plan.Done<>(answer));
         }
         RangeRemoval.Range all = new RangeRemoval.Between(0, Integer.MAX_VALUE);
         return found.exists()
-                ? new RangeRemoval(
-                                tenant,
-                                key,
-                                RangeRemoval.Order.HIGHEST_FIRST,
-                                all,
-                                removed -> answer)
-                        .begin(1)
+                ? new RangeRemoval(tenant, key, RangeRemoval.Order.HIGHEST_FIRST, all, removed -> answer).begin(1)
                 : new Plan.Done<>(answer);
     }
 
@@ -62,13 +53,11 @@ record KeySteps(int tenant, String key) {
             List<ReplaceMembers.Member> members,
             Optional<String> source,
             Supplier<Step<Leaderboards>> then) {
-        Set<String> staying =
-                members.stream().map(ReplaceMembers.Member::name).collect(Collectors.toSet());
-        List<String> leaving =
-                found.members().stream()
-                        .map(ReplaceMembers.Member::name)
-                        .filter(name -> !staying.contains(name))
-                        .toList();
+        Set<String> staying = members.stream().map(ReplaceMembers.Member::name).collect(Collectors.toSet());
+        List<String> leaving = found.members().stream()
+                .map(ReplaceMembers.Member::name)
+                .filter(name -> !staying.contains(name))
+                .toList();
         Supplier<Step<Leaderboards>> write =
                 () -> write(new ReplaceMembers(tenant, key, leaving, members, source), 0, then);
         if (found.isHash()) {
@@ -77,18 +66,12 @@ record KeySteps(int tenant, String key) {
         return found.expires() ? execute(SetExpiry.never(tenant, key), write) : write.get();
     }
 
-    private Step<Leaderboards> write(
-            ReplaceMembers all, int from, Supplier<Step<Leaderboards>> then) {
+    private Step<Leaderboards> write(ReplaceMembers all, int from, Supplier<Step<Leaderboards>> then) {
         if (from >= Math.max(all.removed().size(), all.added().size())) {
             return then.get();
         }
         return execute(
-                new ReplaceMembers(
-                        tenant,
-                        key,
-                        part(all.removed(), from),
-                        part(all.added(), from),
-                        all.source()),
+                new ReplaceMembers(tenant, key, part(all.removed(), from), part(all.added(), from), all.source()),
                 () -> write(all, from + ReplaceMembers.MEMBERS_MAX, then));
     }
 

@@ -38,9 +38,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
     private static final int RETRIES_MAX = 1_000;
 
     private static final Unavailable CONTENDED =
-            new Unavailable(
-                    Unavailable.Reason.OVERLOADED,
-                    "other clients change these members too often: try again");
+            new Unavailable(Unavailable.Reason.OVERLOADED, "other clients change these members too often: try again");
 
     private final int tenant;
     private final String leaderboard;
@@ -79,12 +77,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
      *
      * @param answer builds the reply from the removed members, in order of removal
      */
-    RangeRemoval(
-            int tenant,
-            String leaderboard,
-            Order order,
-            Range range,
-            Function<List<Entry>, Answer> answer) {
+    RangeRemoval(int tenant, String leaderboard, Order order, Range range, Function<List<Entry>, Answer> answer) {
         this.tenant = tenant;
         this.leaderboard = leaderboard;
         this.order = order;
@@ -99,16 +92,11 @@ final class RangeRemoval implements Plan<Leaderboards> {
 
     private Step<Leaderboards> lookUp(int retries) {
         Route route = Route.of(tenant, leaderboard);
-        Supplier<Step<Leaderboards>> remove =
-                () ->
-                        found.isEmpty()
-                                ? done()
-                                : new Execute<>(
-                                        new Verb.Intent<>(route, removal()),
-                                        outcome -> decided(outcome, retries));
+        Supplier<Step<Leaderboards>> remove = () -> found.isEmpty()
+                ? done()
+                : new Execute<>(new Verb.Intent<>(route, removal()), outcome -> decided(outcome, retries));
         Find find = new Find(Leaderboards.name(tenant, leaderboard), range, order, left);
-        return new Query<>(
-                new Verb.Inquiry<>(route, find.into(this::keep)), Plan.ifAccepted(remove));
+        return new Query<>(new Verb.Inquiry<>(route, find.into(this::keep)), Plan.ifAccepted(remove));
     }
 
     private Step<Leaderboards> decided(Answer outcome, int retries) {
@@ -136,14 +124,9 @@ final class RangeRemoval implements Plan<Leaderboards> {
     }
 
     private Command<Leaderboards> removal() {
-        List<Expected> expected =
-                found.stream()
-                        .map(
-                                one ->
-                                        new Expected(
-                                                Player.of(tenant, leaderboard, one.user()),
-                                                Optional.of(one.points())))
-                        .toList();
+        List<Expected> expected = found.stream()
+                .map(one -> new Expected(Player.of(tenant, leaderboard, one.user()), Optional.of(one.points())))
+                .toList();
         List<Player> players = expected.stream().map(Expected::player).toList();
         return new GuardedChange(new RemoveMembers(tenant, leaderboard, players), expected);
     }
@@ -151,8 +134,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
     /** The whole range, and the members that one step removes of it. */
     private record Part(Places places, List<Entry> entries) {}
 
-    private record Find(Id128 leaderboard, Range range, Order order, int left)
-            implements Lookup<Leaderboards, Part> {
+    private record Find(Id128 leaderboard, Range range, Order order, int left) implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards committed, Moment now, Consumer<Part> found) {
             Members members = Members.of(committed, leaderboard, now);
@@ -165,8 +147,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
             boolean isLowestFirst = order == Order.LOWEST_FIRST;
             List<Entry> entries = new ArrayList<>();
             if (count > 0) {
-                entries.addAll(
-                        members.read(isLowestFirst ? places.end() - count : places.from(), count));
+                entries.addAll(members.read(isLowestFirst ? places.end() - count : places.from(), count));
             }
             if (isLowestFirst) {
                 Collections.reverse(entries);

@@ -81,12 +81,8 @@ final class RedisArguments {
 
     /** Reads the factor of a source's scores. */
     BigDecimal weight() {
-        Optional<BigDecimal> weight =
-                RedisNumbers.decimal(word("weight"))
-                        .filter(
-                                one ->
-                                        one.scale() >= -WEIGHT_PLACES_MAX
-                                                && one.scale() <= WEIGHT_PLACES_MAX);
+        Optional<BigDecimal> weight = RedisNumbers.decimal(word("weight"))
+                .filter(one -> one.scale() >= -WEIGHT_PLACES_MAX && one.scale() <= WEIGHT_PLACES_MAX);
         if (weight.isEmpty()) {
             refuse("weight value is not a float");
         }
@@ -133,8 +129,7 @@ final class RedisArguments {
     ScoreBound bound(String name) {
         String word = word(name);
         boolean isLeftOut = word.startsWith("(");
-        Optional<ScoreBound> bound =
-                RedisNumbers.bound(isLeftOut ? word.substring(1) : word, isLeftOut);
+        Optional<ScoreBound> bound = RedisNumbers.bound(isLeftOut ? word.substring(1) : word, isLeftOut);
         if (bound.isEmpty()) {
             refuse("min or max is not a float");
         }

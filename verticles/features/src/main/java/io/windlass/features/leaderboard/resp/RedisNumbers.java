@@ -39,17 +39,15 @@ final class RedisNumbers {
             case "-inf", "-infinity" -> Optional.of(ScoreBound.LOWEST);
             case "inf", "+inf", "infinity", "+infinity" -> Optional.of(ScoreBound.HIGHEST);
             default ->
-                    whole(word)
-                            .map(score -> ScoreBound.of(score, isLeftOut))
-                            .or(() -> decimal(word).map(one -> ScoreBound.of(one, isLeftOut)));
+                whole(word)
+                        .map(score -> ScoreBound.of(score, isLeftOut))
+                        .or(() -> decimal(word).map(one -> ScoreBound.of(one, isLeftOut)));
         };
     }
 
     static Optional<BigDecimal> decimal(String word) {
         try {
-            return word.length() > DIGITS_MAX
-                    ? Optional.empty()
-                    : Optional.of(new BigDecimal(word));
+            return word.length() > DIGITS_MAX ? Optional.empty() : Optional.of(new BigDecimal(word));
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
         }

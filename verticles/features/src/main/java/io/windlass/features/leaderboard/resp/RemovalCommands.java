@@ -17,44 +17,24 @@ import java.util.List;
 
 /** The Redis commands that remove members by rank or score. */
 final class RemovalCommands {
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    pop("ZPOPMAX", Order.HIGHEST_FIRST),
-                    pop("ZPOPMIN", Order.LOWEST_FIRST),
-                    remove("ZREMRANGEBYRANK", "key start stop", "chess 0 -101", Order.BY_PLACE),
-                    remove(
-                            "ZREMRANGEBYSCORE",
-                            "key min max",
-                            "chess -inf (10",
-                            Order.HIGHEST_FIRST));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            pop("ZPOPMAX", Order.HIGHEST_FIRST),
+            pop("ZPOPMIN", Order.LOWEST_FIRST),
+            remove("ZREMRANGEBYRANK", "key start stop", "chess 0 -101", Order.BY_PLACE),
+            remove("ZREMRANGEBYSCORE", "key min max", "chess -inf (10", Order.HIGHEST_FIRST));
 
     private RemovalCommands() {}
 
     private static RespCommand<Leaderboards> pop(String name, Order order) {
-        return new RespCommand<>(
-                name,
-                Scope.SCORE,
-                "key [count]",
-                List.of("chess", "chess 2"),
-                (tenant, arguments) -> {
-                    RedisArguments words = new RedisArguments(arguments);
-                    String key = words.sought(LeaderboardFields.KEY);
-                    boolean hasCount = words.hasMore();
-                    int count = hasCount ? words.count() : 1;
-                    Range range =
-                            order == Order.HIGHEST_FIRST
-                                    ? new RangeRemoval.Between(0, count)
-                                    : new Lowest(count);
-                    return words.end(
-                            () ->
-                                    new Verb.Planned<>(
-                                            new RangeRemoval(
-                                                    tenant,
-                                                    key,
-                                                    order,
-                                                    range,
-                                                    removed -> popped(removed, hasCount))));
-                });
+        return new RespCommand<>(name, Scope.SCORE, "key [count]", List.of("chess", "chess 2"), (tenant, arguments) -> {
+            RedisArguments words = new RedisArguments(arguments);
+            String key = words.sought(LeaderboardFields.KEY);
+            boolean hasCount = words.hasMore();
+            int count = hasCount ? words.count() : 1;
+            Range range = order == Order.HIGHEST_FIRST ? new RangeRemoval.Between(0, count) : new Lowest(count);
+            return words.end(() -> new Verb.Planned<>(
+                    new RangeRemoval(tenant, key, order, range, removed -> popped(removed, hasCount))));
+        });
     }
 
     /** Without a count the reply is a flat array, even in RESP3. */
@@ -66,32 +46,16 @@ final class RemovalCommands {
         return Answer.done(one);
     }
 
-    private static RespCommand<Leaderboards> remove(
-            String name, String usage, String example, Order order) {
-        return new RespCommand<>(
-                name,
-                Scope.SCORE,
-                usage,
-                List.of(example),
-                (tenant, arguments) -> {
-                    RedisArguments words = new RedisArguments(arguments);
-                    String key = words.sought(LeaderboardFields.KEY);
-                    Range range =
-                            order == Order.BY_PLACE
-                                    ? new ByPlace(words.number("start"), words.number("stop"))
-                                    : new ByScore(words.bound("min"), words.bound("max"));
-                    return words.end(
-                            () ->
-                                    new Verb.Planned<>(
-                                            new RangeRemoval(
-                                                    tenant,
-                                                    key,
-                                                    order,
-                                                    range,
-                                                    removed ->
-                                                            MembersRemoved.answer(
-                                                                    removed.size()))));
-                });
+    private static RespCommand<Leaderboards> remove(String name, String usage, String example, Order order) {
+        return new RespCommand<>(name, Scope.SCORE, usage, List.of(example), (tenant, arguments) -> {
+            RedisArguments words = new RedisArguments(arguments);
+            String key = words.sought(LeaderboardFields.KEY);
+            Range range = order == Order.BY_PLACE
+                    ? new ByPlace(words.number("start"), words.number("stop"))
+                    : new ByScore(words.bound("min"), words.bound("max"));
+            return words.end(() -> new Verb.Planned<>(
+                    new RangeRemoval(tenant, key, order, range, removed -> MembersRemoved.answer(removed.size()))));
+        });
     }
 
     private record Lowest(int count) implements Range {

@@ -22,24 +22,21 @@ import java.util.function.Supplier;
 record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Leaderboards> {
     /** Replaces errors that invite a retry, which would keep only the rest of the source. */
     private static final Answer UNFINISHED =
-            RedisArguments.refusal(
-                    "the destination has all members, but the source may still have some:"
-                            + " delete the source, and do not rename it again");
+            RedisArguments.refusal("the destination has all members, but the source may still have some:"
+                    + " delete the source, and do not rename it again");
 
     @Override
     public Step<Leaderboards> begin(int partitions) {
-        boolean isLocal =
-                Route.of(from.tenant(), from.key(), to.key()).partition(partitions).isPresent();
+        boolean isLocal = Route.of(from.tenant(), from.key(), to.key())
+                .partition(partitions)
+                .isPresent();
         return KeyState.read(
                 from.tenant(),
                 from.key(),
-                source ->
-                        KeyState.read(
-                                to.tenant(), to.key(), target -> rename(source, target, isLocal)));
+                source -> KeyState.read(to.tenant(), to.key(), target -> rename(source, target, isLocal)));
     }
 
-    private static Step<Leaderboards> withMembers(
-            KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
+    private static Step<Leaderboards> withMembers(KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
         return KeyState.read(key.tenant(), key.key(), KeyState.MEMBERS_MAX, then);
     }
 
@@ -57,21 +54,15 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
             return new Done<>(Answer.rejected(KeyRejection.CROSS_SLOT));
         }
         if (source.isHash()) {
-            KeyCommand rename =
-                    new KeyCommand.RenameHash(to.tenant(), from.key(), to.key(), isNewOnly);
-            Step<Leaderboards> step =
-                    isNewOnly ? to.finish(rename) : to.execute(rename, this::done);
-            return target.isHash()
-                    ? step
-                    : Plan.after(to.delete(target), Plan.ifAccepted(() -> step));
+            KeyCommand rename = new KeyCommand.RenameHash(to.tenant(), from.key(), to.key(), isNewOnly);
+            Step<Leaderboards> step = isNewOnly ? to.finish(rename) : to.execute(rename, this::done);
+            return target.isHash() ? step : Plan.after(to.delete(target), Plan.ifAccepted(() -> step));
         }
         if (source.expires() && !target.mayExpire()) {
             return new Done<>(Answer.rejected(KeyRejection.LEADERBOARD_CANNOT_EXPIRE));
         }
         return KeyState.reserve(
-                source.size(),
-                target,
-                () -> withMembers(from, all -> withMembers(to, old -> move(all, old, isLocal))));
+                source.size(), target, () -> withMembers(from, all -> withMembers(to, old -> move(all, old, isLocal))));
     }
 
     /** The source may have gone since it was measured. */
@@ -79,20 +70,14 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         if (source.members().isEmpty()) {
             return new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY));
         }
-        boolean isOneStep =
-                isLocal && Math.max(source.size(), target.size()) <= ReplaceMembers.MEMBERS_MAX;
+        boolean isOneStep = isLocal && Math.max(source.size(), target.size()) <= ReplaceMembers.MEMBERS_MAX;
         return to.replace(
                 target,
                 source.members(),
                 isOneStep ? Optional.of(from.key()) : Optional.empty(),
-                () ->
-                        Plan.after(
-                                isOneStep ? moveExpiry(source) : release(source, 0, isLocal),
-                                answer ->
-                                        new Done<>(
-                                                answer instanceof Answer.Accepted
-                                                        ? answer
-                                                        : UNFINISHED)));
+                () -> Plan.after(
+                        isOneStep ? moveExpiry(source) : release(source, 0, isLocal),
+                        answer -> new Done<>(answer instanceof Answer.Accepted ? answer : UNFINISHED)));
     }
 
     /** Empties the source. Within a partition, each member takes its newest score along. */
@@ -103,10 +88,7 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
         }
         Supplier<Step<Leaderboards>> rest = () -> release(source, first + part.size(), isLocal);
         return isLocal
-                ? to.execute(
-                        new ReplaceMembers(
-                                to.tenant(), to.key(), List.of(), part, Optional.of(from.key())),
-                        rest)
+                ? to.execute(new ReplaceMembers(to.tenant(), to.key(), List.of(), part, Optional.of(from.key())), rest)
                 : from.execute(new ReleaseMembers(from.tenant(), from.key(), part), rest);
     }
 

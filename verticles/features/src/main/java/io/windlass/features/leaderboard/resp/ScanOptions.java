@@ -44,10 +44,9 @@ record ScanOptions(long cursor, Glob match, int count, Optional<String> type) {
 
     /** The reply: the next cursor, and the elements as a list called {@code name}. */
     static Answer answer(long next, String name, List<String> elements) {
-        return Answer.done(
-                out -> {
-                    out.text("cursor", Long.toString(next));
-                    out.texts(name, elements);
-                });
+        return Answer.done(out -> {
+            out.text("cursor", Long.toString(next));
+            out.texts(name, elements);
+        });
     }
 }

@@ -40,10 +40,9 @@ record ScoreBound(Optional<Long> asLeast, Optional<Long> asMost) {
         }
         // Rounding a tiny fraction such as 1e-999999 would compute a huge power of ten.
         boolean isTiny = number.signum() != 0 && number.precision() <= number.scale();
-        long floor =
-                isTiny
-                        ? Math.min(0, number.signum())
-                        : number.setScale(0, RoundingMode.FLOOR).longValueExact();
+        long floor = isTiny
+                ? Math.min(0, number.signum())
+                : number.setScale(0, RoundingMode.FLOOR).longValueExact();
         boolean isWhole = !isTiny && number.compareTo(BigDecimal.valueOf(floor)) == 0;
         return isWhole ? of(floor, isLeftOut) : between(floor);
     }

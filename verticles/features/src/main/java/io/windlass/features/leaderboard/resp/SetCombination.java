@@ -57,9 +57,7 @@ final class SetCombination implements Plan<Leaderboards> {
                 (tenant, arguments) -> {
                     RedisArguments words = new RedisArguments(arguments);
                     SetCombination plan =
-                            new SetCombination(
-                                    new KeySteps(tenant, words.id(LeaderboardFields.KEY)),
-                                    isIntersection);
+                            new SetCombination(new KeySteps(tenant, words.id(LeaderboardFields.KEY)), isIntersection);
                     plan.readSources(words, name);
                     plan.readOptions(words);
                     return words.end(() -> new Verb.Planned<>(plan));
@@ -69,10 +67,7 @@ final class SetCombination implements Plan<Leaderboards> {
     private void readSources(RedisArguments words, String name) {
         long count = words.number("numkeys");
         if (count < 1) {
-            words.refuse(
-                    "at least 1 input key is needed for '"
-                            + name.toLowerCase(Locale.ROOT)
-                            + "' command");
+            words.refuse("at least 1 input key is needed for '" + name.toLowerCase(Locale.ROOT) + "' command");
         } else if (count > words.left()) {
             words.refuse(RedisArguments.SYNTAX_ERROR);
         } else if (count > SOURCES_MAX) {
@@ -112,15 +107,10 @@ final class SetCombination implements Plan<Leaderboards> {
         if (sizes.size() == sources.size()) {
             return KeyState.read(destination.tenant(), destination.key(), this::reserve);
         }
-        return KeyState.read(
-                destination.tenant(),
-                sources.get(sizes.size()),
-                found -> {
-                    sizes.add(found.size());
-                    return found.isHash()
-                            ? new Done<>(Answer.rejected(KeyRejection.WRONG_TYPE))
-                            : measure();
-                });
+        return KeyState.read(destination.tenant(), sources.get(sizes.size()), found -> {
+            sizes.add(found.size());
+            return found.isHash() ? new Done<>(Answer.rejected(KeyRejection.WRONG_TYPE)) : measure();
+        });
     }
 
     /** An intersection reads its smallest source, and looks up only those members in the others. */
@@ -142,10 +132,7 @@ final class SetCombination implements Plan<Leaderboards> {
         }
         return isIntersection && index > 0
                 ? KeyState.readAmong(
-                        tenant,
-                        sources.get(index),
-                        List.copyOf(totals.keySet()),
-                        found -> add(index, found))
+                        tenant, sources.get(index), List.copyOf(totals.keySet()), found -> add(index, found))
                 : KeyState.read(tenant, sources.get(index), left, found -> add(index, found));
     }
 
@@ -156,8 +143,7 @@ final class SetCombination implements Plan<Leaderboards> {
             totals.merge(
                     member.name(),
                     new Total(BigDecimal.valueOf(member.score()).multiply(weights.get(index)), 1),
-                    (old, one) ->
-                            new Total(aggregate.apply(old.score, one.score), old.sources + 1));
+                    (old, one) -> new Total(aggregate.apply(old.score, one.score), old.sources + 1));
         }
         return read(index + 1);
     }
@@ -170,15 +156,11 @@ final class SetCombination implements Plan<Leaderboards> {
             Optional<Long> whole = RedisNumbers.whole(score);
             if (whole.isEmpty()) {
                 return new Done<>(
-                        RedisArguments.refusal(
-                                "score " + score.toPlainString() + " is not a 64-bit integer"));
+                        RedisArguments.refusal("score " + score.toPlainString() + " is not a 64-bit integer"));
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
         return destination.replace(
-                found,
-                members,
-                Optional.empty(),
-                () -> new Done<>(KeyCommand.number(members.size())));
+                found, members, Optional.empty(), () -> new Done<>(KeyCommand.number(members.size())));
     }
 }

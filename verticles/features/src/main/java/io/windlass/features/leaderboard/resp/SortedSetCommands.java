@@ -24,54 +24,51 @@ import java.util.stream.Stream;
  * Redis orders by member name.
  */
 public final class SortedSetCommands {
-    private static final Map<String, Integer> OPTIONS =
-            Map.of(
-                    "NX", PutScores.NEW_ONLY,
-                    "XX", PutScores.KNOWN_ONLY,
-                    "GT", PutScores.MORE_ONLY,
-                    "LT", PutScores.LESS_ONLY,
-                    "CH", PutScores.COUNTS_CHANGES,
-                    "INCR", PutScores.ADDS);
+    private static final Map<String, Integer> OPTIONS = Map.of(
+            "NX", PutScores.NEW_ONLY,
+            "XX", PutScores.KNOWN_ONLY,
+            "GT", PutScores.MORE_ONLY,
+            "LT", PutScores.LESS_ONLY,
+            "CH", PutScores.COUNTS_CHANGES,
+            "INCR", PutScores.ADDS);
 
-    public static final List<RespCommand<Leaderboards>> ALL =
-            Stream.concat(
-                            Stream.of(
-                                    new RespCommand<>(
-                                            "ZADD",
-                                            Scope.SCORE,
-                                            "key [NX|XX] [GT|LT] [CH] [INCR] score member"
-                                                    + " [score member ...]",
-                                            List.of(
-                                                    "chess 120 u1 90 u2",
-                                                    "chess GT CH 95.0 u2 7 u3",
-                                                    "chess XX INCR -5 u1",
-                                                    "chess NX 1 u4"),
-                                            SortedSetCommands::add,
-                                            SortedSetCommands::partsOfAdd),
-                                    new RespCommand<>(
-                                            "ZINCRBY",
-                                            Scope.SCORE,
-                                            "key increment member",
-                                            List.of("chess 5 u1", "chess -9223372036854775808 u2"),
-                                            SortedSetCommands::increase),
-                                    new RespCommand<>(
-                                            "ZREM",
-                                            Scope.SCORE,
-                                            "key member [member ...]",
-                                            List.of("chess u3 u4", "chess u1"),
-                                            SortedSetCommands::remove,
-                                            words -> CommandParts.ofMembers(words, 1, 1))),
-                            Stream.of(
-                                            RemovalCommands.ALL,
-                                            SetCombination.ALL,
-                                            SortedSetQuestions.ALL,
-                                            HashCommands.ALL,
-                                            HashQuestions.ALL,
-                                            KeyCommands.ALL,
-                                            KeyScan.ALL,
-                                            KeyQuestions.ALL)
-                                    .flatMap(List::stream))
-                    .toList();
+    public static final List<RespCommand<Leaderboards>> ALL = Stream.concat(
+                    Stream.of(
+                            new RespCommand<>(
+                                    "ZADD",
+                                    Scope.SCORE,
+                                    "key [NX|XX] [GT|LT] [CH] [INCR] score member" + " [score member ...]",
+                                    List.of(
+                                            "chess 120 u1 90 u2",
+                                            "chess GT CH 95.0 u2 7 u3",
+                                            "chess XX INCR -5 u1",
+                                            "chess NX 1 u4"),
+                                    SortedSetCommands::add,
+                                    SortedSetCommands::partsOfAdd),
+                            new RespCommand<>(
+                                    "ZINCRBY",
+                                    Scope.SCORE,
+                                    "key increment member",
+                                    List.of("chess 5 u1", "chess -9223372036854775808 u2"),
+                                    SortedSetCommands::increase),
+                            new RespCommand<>(
+                                    "ZREM",
+                                    Scope.SCORE,
+                                    "key member [member ...]",
+                                    List.of("chess u3 u4", "chess u1"),
+                                    SortedSetCommands::remove,
+                                    words -> CommandParts.ofMembers(words, 1, 1))),
+                    Stream.of(
+                                    RemovalCommands.ALL,
+                                    SetCombination.ALL,
+                                    SortedSetQuestions.ALL,
+                                    HashCommands.ALL,
+                                    HashQuestions.ALL,
+                                    KeyCommands.ALL,
+                                    KeyScan.ALL,
+                                    KeyQuestions.ALL)
+                            .flatMap(List::stream))
+            .toList();
 
     private SortedSetCommands() {}
 
@@ -132,11 +129,10 @@ public final class SortedSetCommands {
         String key = words.id(LeaderboardFields.KEY);
         long increment = words.score();
         String member = words.id(LeaderboardFields.MEMBER);
-        return words.end(
-                () -> {
-                    Entry entry = new Entry(Player.of(tenant, key, member), increment);
-                    return intent(new PutScores(PutScores.ADDS, tenant, key, List.of(entry)));
-                });
+        return words.end(() -> {
+            Entry entry = new Entry(Player.of(tenant, key, member), increment);
+            return intent(new PutScores(PutScores.ADDS, tenant, key, List.of(entry)));
+        });
     }
 
     private static Read<Verb.Demand<Leaderboards>> remove(int tenant, List<String> arguments) {
@@ -146,10 +142,7 @@ public final class SortedSetCommands {
         do {
             players.add(Player.of(tenant, key, words.id(LeaderboardFields.MEMBER)));
         } while (words.hasMore());
-        return words.end(
-                () ->
-                        new Verb.Intent<>(
-                                Route.of(tenant, key), new RemoveMembers(tenant, key, players)));
+        return words.end(() -> new Verb.Intent<>(Route.of(tenant, key), new RemoveMembers(tenant, key, players)));
     }
 
     private static Verb.Demand<Leaderboards> intent(PutScores command) {

@@ -27,56 +27,35 @@ import java.util.stream.Stream;
 final class SortedSetQuestions {
     private static final int SIDE_MAX = 500;
 
-    static final List<RespCommand<Leaderboards>> ALL =
-            List.of(
-                    ask("ZSCORE", "key member", "chess u1", SortedSetQuestions::score),
-                    ask(
-                            "ZMSCORE",
-                            "key member [member ...]",
-                            "chess u1 u9",
-                            SortedSetQuestions::scores),
-                    ask(
-                            "ZRANK",
-                            "key member [WITHSCORE]",
-                            "chess u1",
-                            (words, leaderboard) -> rank(words, leaderboard, false)),
-                    ask(
-                            "ZREVRANK",
-                            "key member [WITHSCORE]",
-                            "chess u2 WITHSCORE",
-                            (words, leaderboard) -> rank(words, leaderboard, true)),
-                    ask("ZCARD", "key", "chess", (words, key) -> SortedSetQuestions::size),
-                    ask("ZCOUNT", "key min max", "chess (3 +inf", SortedSetQuestions::count),
-                    ask(
-                            "ZRANGE",
-                            "key start stop [BYSCORE] [REV] [LIMIT offset count] [WITHSCORES]",
-                            "chess 100 -inf BYSCORE REV LIMIT 0 2 WITHSCORES",
-                            (words, key) -> SortedSetRange.read(words)::answer),
-                    ask(
-                            "ZREVRANGE",
-                            "key start stop [WITHSCORES]",
-                            "chess 0 9 WITHSCORES",
-                            SortedSetQuestions::highest),
-                    ask(
-                            "ZRANGEBYSCORE",
-                            "key min max [WITHSCORES] [LIMIT offset count]",
-                            "chess (3 1e+3 WITHSCORES LIMIT 0 2",
-                            (words, key) -> SortedSetRange.readScores(words, false)::answer),
-                    ask(
-                            "ZREVRANGEBYSCORE",
-                            "key max min [WITHSCORES] [LIMIT offset count]",
-                            "chess +inf 3.5",
-                            (words, key) -> SortedSetRange.readScores(words, true)::answer),
-                    ask(
-                            "ZSCAN",
-                            "key " + ScanOptions.USAGE,
-                            "chess 0 MATCH u*",
-                            SortedSetQuestions::scan),
-                    ask(
-                            "ZAROUND",
-                            "key member count [WITHSCORES]",
-                            "chess u1 4",
-                            SortedSetQuestions::around));
+    static final List<RespCommand<Leaderboards>> ALL = List.of(
+            ask("ZSCORE", "key member", "chess u1", SortedSetQuestions::score),
+            ask("ZMSCORE", "key member [member ...]", "chess u1 u9", SortedSetQuestions::scores),
+            ask("ZRANK", "key member [WITHSCORE]", "chess u1", (words, leaderboard) -> rank(words, leaderboard, false)),
+            ask(
+                    "ZREVRANK",
+                    "key member [WITHSCORE]",
+                    "chess u2 WITHSCORE",
+                    (words, leaderboard) -> rank(words, leaderboard, true)),
+            ask("ZCARD", "key", "chess", (words, key) -> SortedSetQuestions::size),
+            ask("ZCOUNT", "key min max", "chess (3 +inf", SortedSetQuestions::count),
+            ask(
+                    "ZRANGE",
+                    "key start stop [BYSCORE] [REV] [LIMIT offset count] [WITHSCORES]",
+                    "chess 100 -inf BYSCORE REV LIMIT 0 2 WITHSCORES",
+                    (words, key) -> SortedSetRange.read(words)::answer),
+            ask("ZREVRANGE", "key start stop [WITHSCORES]", "chess 0 9 WITHSCORES", SortedSetQuestions::highest),
+            ask(
+                    "ZRANGEBYSCORE",
+                    "key min max [WITHSCORES] [LIMIT offset count]",
+                    "chess (3 1e+3 WITHSCORES LIMIT 0 2",
+                    (words, key) -> SortedSetRange.readScores(words, false)::answer),
+            ask(
+                    "ZREVRANGEBYSCORE",
+                    "key max min [WITHSCORES] [LIMIT offset count]",
+                    "chess +inf 3.5",
+                    (words, key) -> SortedSetRange.readScores(words, true)::answer),
+            ask("ZSCAN", "key " + ScanOptions.USAGE, "chess 0 MATCH u*", SortedSetQuestions::scan),
+            ask("ZAROUND", "key member count [WITHSCORES]", "chess u1 4", SortedSetQuestions::around));
 
     private SortedSetQuestions() {}
 
@@ -86,21 +65,15 @@ final class SortedSetQuestions {
     }
 
     /** A command that reads the leaderboard of its first argument. */
-    private static RespCommand<Leaderboards> ask(
-            String name, String usage, String example, Reader reader) {
-        return KeyQuestions.ask(
-                name,
-                usage,
-                example,
-                (words, key) -> {
-                    Function<Members, Answer> answer = reader.read(words, key);
-                    return (state, now) -> {
-                        Members members = Members.of(state, key, now);
-                        Optional<Answer> refusal = refusal(members, key, now);
-                        return new Finding.Found<>(
-                                refusal.isPresent() ? refusal.get() : answer.apply(members));
-                    };
-                });
+    private static RespCommand<Leaderboards> ask(String name, String usage, String example, Reader reader) {
+        return KeyQuestions.ask(name, usage, example, (words, key) -> {
+            Function<Members, Answer> answer = reader.read(words, key);
+            return (state, now) -> {
+                Members members = Members.of(state, key, now);
+                Optional<Answer> refusal = refusal(members, key, now);
+                return new Finding.Found<>(refusal.isPresent() ? refusal.get() : answer.apply(members));
+            };
+        });
     }
 
     /** The refusal for a key that cannot be read as a sorted set. */
@@ -108,10 +81,7 @@ final class SortedSetQuestions {
         if (!members.isRankedHere()) {
             return Optional.of(Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD));
         }
-        return members.state()
-                .keys()
-                .hash(key, now)
-                .map(hash -> Answer.rejected(KeyRejection.WRONG_TYPE));
+        return members.state().keys().hash(key, now).map(hash -> Answer.rejected(KeyRejection.WRONG_TYPE));
     }
 
     /** A set that fits one reply is returned whole, in the order of Redis. */
@@ -125,25 +95,15 @@ final class SortedSetQuestions {
                 Collections.reverse(entries);
             } else {
                 long end = options.cursor() == 0 ? Long.MAX_VALUE : options.cursor();
-                next =
-                        members.state()
-                                .view()
-                                .scan(
-                                        members.leaderboard().orElseThrow(),
-                                        end,
-                                        options.count(),
-                                        entries);
+                next = members.state().view().scan(members.leaderboard().orElseThrow(), end, options.count(), entries);
             }
             return ScanOptions.answer(
                     next,
                     "members",
                     entries.stream()
                             .filter(one -> options.match().matchesName(one.user()))
-                            .flatMap(
-                                    one ->
-                                            Stream.of(
-                                                    one.user(),
-                                                    Long.toString(one.points().first())))
+                            .flatMap(one -> Stream.of(
+                                    one.user(), Long.toString(one.points().first())))
                             .toList());
         };
     }
@@ -163,7 +123,8 @@ final class SortedSetQuestions {
             wanted.add(member(words, leaderboard));
         } while (words.hasMore());
         return members -> {
-            List<Document> scores = wanted.stream().map(one -> score(members, one)).toList();
+            List<Document> scores =
+                    wanted.stream().map(one -> score(members, one)).toList();
             return Answer.done(out -> out.list("scores", scores));
         };
     }
@@ -174,8 +135,7 @@ final class SortedSetQuestions {
                 .orElse(out -> out.absent(RespCommand.SCORE));
     }
 
-    private static Function<Members, Answer> rank(
-            RedisArguments words, Id128 leaderboard, boolean isHighestFirst) {
+    private static Function<Members, Answer> rank(RedisArguments words, Id128 leaderboard, boolean isHighestFirst) {
         Id128 member = member(words, leaderboard);
         boolean hasScore = words.take("WITHSCORE");
         return members -> {
@@ -185,11 +145,10 @@ final class SortedSetQuestions {
             }
             int rank = isHighestFirst ? place.getAsInt() : members.size() - 1 - place.getAsInt();
             Document score = hasScore ? score(members, member) : out -> {};
-            return Answer.done(
-                    out -> {
-                        out.number("rank", rank);
-                        score.write(out);
-                    });
+            return Answer.done(out -> {
+                out.number("rank", rank);
+                score.write(out);
+            });
         };
     }
 
@@ -223,8 +182,7 @@ final class SortedSetQuestions {
         }
         return members -> {
             OptionalInt place = members.place(member);
-            List<Entry> entries =
-                    place.isEmpty() ? List.of() : members.around(place.getAsInt(), (int) each);
+            List<Entry> entries = place.isEmpty() ? List.of() : members.around(place.getAsInt(), (int) each);
             return SortedSetRange.answer(entries, hasScores);
         };
     }

@@ -21,11 +21,7 @@ import java.util.function.Function;
  * @param hasScores whether the reply includes scores
  */
 record SortedSetRange(
-        Function<Members, Places> places,
-        boolean isHighestFirst,
-        long offset,
-        long count,
-        boolean hasScores) {
+        Function<Members, Places> places, boolean isHighestFirst, long offset, long count, boolean hasScores) {
     private static final int COUNT_MAX = 100_000;
 
     /**
@@ -62,8 +58,7 @@ record SortedSetRange(
 
     /** The range from {@code start} to {@code stop}, highest first, without a limit. */
     static SortedSetRange ofHighest(long start, long stop, boolean hasScores) {
-        return new SortedSetRange(
-                members -> Places.of(start, stop, members.size()), true, 0, -1, hasScores);
+        return new SortedSetRange(members -> Places.of(start, stop, members.size()), true, 0, -1, hasScores);
     }
 
     /** Reads the arguments after the key of {@code ZRANGE}; options come in any order. */
@@ -71,9 +66,7 @@ record SortedSetRange(
         boolean isReversed = words.has("REV");
         boolean isByScore = words.has("BYSCORE");
         if (words.has("LIMIT") && !isByScore) {
-            words.refuse(
-                    "syntax error, LIMIT is only supported in combination with either BYSCORE or"
-                            + " BYLEX");
+            words.refuse("syntax error, LIMIT is only supported in combination with either BYSCORE or" + " BYLEX");
         }
         return limited(words, isByScore ? byScore(words, isReversed) : byPlace(words), isReversed);
     }
@@ -111,12 +104,9 @@ record SortedSetRange(
     private static Function<Members, Places> byScore(RedisArguments words, boolean isHighestFirst) {
         ScoreBound start = words.bound("start");
         ScoreBound stop = words.bound("stop");
-        return members ->
-                isHighestFirst
-                        ? new Places(start.above(members), stop.from(members))
-                        : new Places(
-                                members.size() - start.from(members),
-                                members.size() - stop.above(members));
+        return members -> isHighestFirst
+                ? new Places(start.above(members), stop.from(members))
+                : new Places(members.size() - start.from(members), members.size() - stop.above(members));
     }
 
     /** The members as an array. */
@@ -124,10 +114,7 @@ record SortedSetRange(
         Places found = places.apply(members).limited(offset, count);
         int length = found.length();
         if (length > COUNT_MAX) {
-            return new Malformed(
-                    RedisArguments.INVALID_ARGUMENT,
-                    "",
-                    "a range has at most " + COUNT_MAX + " members");
+            return new Malformed(RedisArguments.INVALID_ARGUMENT, "", "a range has at most " + COUNT_MAX + " members");
         }
         if (length == 0) {
             return answer(List.of(), hasScores);
@@ -135,8 +122,7 @@ record SortedSetRange(
         if (isHighestFirst) {
             return answer(members.read(found.from(), length), hasScores);
         }
-        List<Entry> lowestFirst =
-                new ArrayList<>(members.read(members.size() - found.end(), length));
+        List<Entry> lowestFirst = new ArrayList<>(members.read(members.size() - found.end(), length));
         Collections.reverse(lowestFirst);
         return answer(lowestFirst, hasScores);
     }

@@ -36,8 +36,7 @@ public final class FinalStandings implements FinalFile {
     public FinalStandings(Leaderboards state, ClosedSeason closed) {
         this.state = state;
         this.closed = closed;
-        this.leaderboard =
-                state.leaderboard(closed.leaderboard()).in(closed.season(), Leaderboard.NEVER);
+        this.leaderboard = state.leaderboard(closed.leaderboard()).in(closed.season(), Leaderboard.NEVER);
     }
 
     @Override

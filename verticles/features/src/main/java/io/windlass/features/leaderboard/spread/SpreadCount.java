@@ -36,9 +36,8 @@ final class SpreadCount implements Round<Map<Long, Long>> {
 
     @Override
     public Step end() {
-        return end.apply(
-                entries.stream()
-                        .map(entry -> entry.ranked(above.get(entry.points().first()) + 1))
-                        .toList());
+        return end.apply(entries.stream()
+                .map(entry -> entry.ranked(above.get(entry.points().first()) + 1))
+                .toList());
     }
 }

@@ -34,33 +34,22 @@ public final class SpreadRanks {
     public static Round<?> top(Request request) {
         int from = Math.min(request.number(LeaderboardFields.CURSOR, 0), LISTED_MAX);
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        return new Top(
-                SpreadNames.isAscending(request),
-                Math.min(from + limit, LISTED_MAX),
-                (header, entries) -> {
-                    List<Entry> page = entries.stream().skip(from).toList();
-                    int next = from + page.size();
-                    boolean isLast = next >= Math.min(header.total(), LISTED_MAX);
-                    return new Done(
-                            Answer.done(
-                                    LeaderboardDocuments.page(header, page, isLast ? 0 : next)));
-                });
+        return new Top(SpreadNames.isAscending(request), Math.min(from + limit, LISTED_MAX), (header, entries) -> {
+            List<Entry> page = entries.stream().skip(from).toList();
+            int next = from + page.size();
+            boolean isLast = next >= Math.min(header.total(), LISTED_MAX);
+            return new Done(Answer.done(LeaderboardDocuments.page(header, page, isLast ? 0 : next)));
+        });
     }
 
     public static Round<?> standing(Request request) {
         String user = request.get(LeaderboardFields.USER_PATH);
         return new Found(
                 player(request, user),
-                (found, total) ->
-                        new SpreadCount(
-                                List.of(found.entry()),
-                                ranked -> {
-                                    Entry entry = ranked.get(0);
-                                    return new Done(
-                                            Answer.done(
-                                                    LeaderboardDocuments.standing(
-                                                            entry, entry.rank() - 1, total)));
-                                }),
+                (found, total) -> new SpreadCount(List.of(found.entry()), ranked -> {
+                    Entry entry = ranked.get(0);
+                    return new Done(Answer.done(LeaderboardDocuments.standing(entry, entry.rank() - 1, total)));
+                }),
                 new Done(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)));
     }
 
@@ -70,39 +59,24 @@ public final class SpreadRanks {
                 request.get(LeaderboardFields.USER_PATH),
                 request.number(LeaderboardFields.SIDE, 4),
                 new Done(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED)),
-                entries ->
-                        new Done(
-                                Answer.done(
-                                        out ->
-                                                out.list(
-                                                        "entries",
-                                                        LeaderboardDocuments.entries(entries)))));
+                entries -> new Done(Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(entries)))));
     }
 
     public static Round<?> view(Request request) {
         int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
-        return new Top(
-                SpreadNames.isAscending(request),
-                request.number(LeaderboardFields.TOP, 10),
-                (header, top) -> {
-                    Function<List<Entry>, Step> end =
-                            around ->
-                                    new Done(
-                                            Answer.done(
-                                                    LeaderboardDocuments.view(
-                                                            header, top, around)));
-                    Step alone = end.apply(List.of());
-                    return user.<Step>map(who -> around(request, who, each, alone, end))
-                            .orElse(alone);
-                });
+        return new Top(SpreadNames.isAscending(request), request.number(LeaderboardFields.TOP, 10), (header, top) -> {
+            Function<List<Entry>, Step> end =
+                    around -> new Done(Answer.done(LeaderboardDocuments.view(header, top, around)));
+            Step alone = end.apply(List.of());
+            return user.<Step>map(who -> around(request, who, each, alone, end)).orElse(alone);
+        });
     }
 
     public static Round<?> among(Request request) {
-        List<Player> players =
-                request.get(LeaderboardFields.USERS).stream()
-                        .map(user -> player(request, user))
-                        .toList();
+        List<Player> players = request.get(LeaderboardFields.USERS).stream()
+                .map(user -> player(request, user))
+                .toList();
         List<Entry> all = new ArrayList<>();
         return new Round<List<Entry>>() {
             @Override
@@ -118,9 +92,7 @@ public final class SpreadRanks {
             @Override
             public Step end() {
                 List<Entry> ranked = Entry.fromTheTop(all, SpreadNames.isAscending(request));
-                return new Done(
-                        Answer.done(
-                                out -> out.list("entries", LeaderboardDocuments.entries(ranked))));
+                return new Done(Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(ranked))));
             }
         };
     }
@@ -159,19 +131,11 @@ public final class SpreadRanks {
     }
 
     private static Round<?> around(
-            Request request,
-            String user,
-            int each,
-            Step otherwise,
-            Function<List<Entry>, Step> end) {
+            Request request, String user, int each, Step otherwise, Function<List<Entry>, Step> end) {
         return new Found(
                 player(request, user),
-                (found, total) ->
-                        new Neighbours(
-                                SpreadNames.isAscending(request),
-                                found,
-                                each,
-                                entries -> new SpreadCount(entries, end)),
+                (found, total) -> new Neighbours(
+                        SpreadNames.isAscending(request), found, each, entries -> new SpreadCount(entries, end)),
                 otherwise);
     }
 
@@ -204,9 +168,7 @@ public final class SpreadRanks {
 
         @Override
         public void add(SpreadReaders.Best part) {
-            header =
-                    Optional.of(
-                            header.map(before -> before.and(part.header())).orElse(part.header()));
+            header = Optional.of(header.map(before -> before.and(part.header())).orElse(part.header()));
             all.addAll(part.entries());
         }
 
@@ -285,8 +247,7 @@ public final class SpreadRanks {
         @Override
         public Step end() {
             List<Entry> ahead = Entry.sorted(before, isAscending);
-            List<Entry> entries =
-                    new ArrayList<>(ahead.subList(Math.max(0, ahead.size() - each), ahead.size()));
+            List<Entry> entries = new ArrayList<>(ahead.subList(Math.max(0, ahead.size() - each), ahead.size()));
             entries.add(place.entry());
             Entry.sorted(behind, isAscending).stream().limit(each).forEach(entries::add);
             return end.apply(entries);

@@ -46,11 +46,10 @@ final class SpreadReaders {
                     state.view().size(there),
                     at.isEmpty()
                             ? Optional.empty()
-                            : Optional.of(
-                                    new Place(
-                                            partition,
-                                            state.view().read(there, at.getAsInt(), 1).get(0),
-                                            player)));
+                            : Optional.of(new Place(
+                                    partition,
+                                    state.view().read(there, at.getAsInt(), 1).get(0),
+                                    player)));
         }
     }
 
@@ -63,15 +62,10 @@ final class SpreadReaders {
             LeaderboardView view = state.view();
             long score = place.entry().points().first();
             int own = view.place(there, there.member(place.player())).orElse(-1);
-            int ahead =
-                    partition < place.partition()
-                            ? view.from(there, score)
-                            : view.above(there, score);
+            int ahead = partition < place.partition() ? view.from(there, score) : view.above(there, score);
             int from = own >= 0 ? own : ahead;
             int first = Math.max(0, from - each);
-            return new Around(
-                    view.read(there, first, from - first),
-                    view.read(there, own >= 0 ? own + 1 : from, each));
+            return new Around(view.read(there, first, from - first), view.read(there, own >= 0 ? own + 1 : from, each));
         }
     }
 
@@ -93,11 +87,9 @@ final class SpreadReaders {
             return new Sizes(
                     seasons,
                     seasons.stream()
-                            .map(
-                                    season ->
-                                            state.inSeason(there, season.ordinal())
-                                                    .map(state.view()::size)
-                                                    .orElse(0))
+                            .map(season -> state.inSeason(there, season.ordinal())
+                                    .map(state.view()::size)
+                                    .orElse(0))
                             .toList());
         }
     }

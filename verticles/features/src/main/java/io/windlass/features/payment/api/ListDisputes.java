@@ -14,16 +14,19 @@ import java.util.Optional;
 record ListDisputes(
         @Tenant int tenant,
         @Property("Only disputes with this status.") Optional<Dispute.Status> status,
+
         @Property(value = "Only disputes of this payment.", example = "p-1")
-                Optional<String> paymentId,
+        Optional<String> paymentId,
+
         @Listing.Limit int limit,
         @Listing.Cursor Optional<String> cursor)
         implements Listing<Dispute, Dispute.Shown> {
     /** A page of disputes. */
     record DisputeList(
             @Property("The disputes, newest first.") List<Dispute.Shown> disputes,
+
             @Property(value = "The cursor of the next page.", example = "dp_1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override

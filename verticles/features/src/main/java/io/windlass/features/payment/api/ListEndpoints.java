@@ -14,48 +14,33 @@ import java.util.Optional;
 
 /** The endpoints that list payments, refunds, disputes, payouts, sellers and a seller's orders. */
 final class ListEndpoints {
-    static final List<Endpoint<Payments>> ALL =
-            List.of(
-                    walks(
-                            715,
-                            "/v1/payments",
-                            "Lists payments, newest first",
-                            ListPayments.class,
-                            ListPayments.PaymentList.class),
-                    walks(
-                            722,
-                            "/v1/refunds",
-                            "Lists refunds, newest first",
-                            ListRefunds.class,
-                            ListRefunds.RefundList.class),
-                    walks(
-                            723,
-                            "/v1/disputes",
-                            "Lists disputes, newest first",
-                            ListDisputes.class,
-                            ListDisputes.DisputeList.class),
-                    walks(
-                            724,
-                            "/v1/payouts",
-                            "Lists payouts, newest first",
-                            ListPayouts.class,
-                            ListPayouts.PayoutList.class),
-                    walks(
-                            725,
-                            "/v1/sellers/{seller_id}/statement",
-                            "Lists the orders that make up a seller's balance",
-                            SellerStatement.class,
-                            SellerStatement.OrderLines.class),
-                    sellers("/v1/sellers"));
+    static final List<Endpoint<Payments>> ALL = List.of(
+            walks(
+                    715,
+                    "/v1/payments",
+                    "Lists payments, newest first",
+                    ListPayments.class,
+                    ListPayments.PaymentList.class),
+            walks(722, "/v1/refunds", "Lists refunds, newest first", ListRefunds.class, ListRefunds.RefundList.class),
+            walks(
+                    723,
+                    "/v1/disputes",
+                    "Lists disputes, newest first",
+                    ListDisputes.class,
+                    ListDisputes.DisputeList.class),
+            walks(724, "/v1/payouts", "Lists payouts, newest first", ListPayouts.class, ListPayouts.PayoutList.class),
+            walks(
+                    725,
+                    "/v1/sellers/{seller_id}/statement",
+                    "Lists the orders that make up a seller's balance",
+                    SellerStatement.class,
+                    SellerStatement.OrderLines.class),
+            sellers("/v1/sellers"));
 
     private ListEndpoints() {}
 
     private static <R, T, L extends Listing<R, T>> Endpoint<Payments> walks(
-            int number,
-            String path,
-            String summary,
-            Class<L> listing,
-            Class<? extends Record> page) {
+            int number, String path, String summary, Class<L> listing, Class<? extends Record> page) {
         RecordRequest<L> form = RecordRequest.of(listing, Endpoint.Method.GET, path);
         return new Endpoint<>(
                 number,
@@ -66,13 +51,11 @@ final class ListEndpoints {
                 form.fields(),
                 Optional.empty(),
                 new Verb.Ask<>(
-                        RecordEndpoint.result(page),
-                        request -> Read.good(new ListWalk<R, T>(form.read(request)))));
+                        RecordEndpoint.result(page), request -> Read.good(new ListWalk<R, T>(form.read(request)))));
     }
 
     private static Endpoint<Payments> sellers(String path) {
-        RecordRequest<ListSellers> form =
-                RecordRequest.of(ListSellers.class, Endpoint.Method.GET, path);
+        RecordRequest<ListSellers> form = RecordRequest.of(ListSellers.class, Endpoint.Method.GET, path);
         return new Endpoint<>(
                 726,
                 Endpoint.Method.GET,

@@ -14,15 +14,19 @@ import java.util.Optional;
 record ListPayouts(
         @Tenant int tenant,
         @Property("Only payouts with this status.") Optional<Payout.Status> status,
-        @Property(value = "Only payouts to this seller.", example = "s1") Optional<String> sellerId,
+
+        @Property(value = "Only payouts to this seller.", example = "s1")
+        Optional<String> sellerId,
+
         @Listing.Limit int limit,
         @Listing.Cursor Optional<String> cursor)
         implements Listing<Payout, Payout.Shown> {
     /** A page of payouts. */
     record PayoutList(
             @Property("The payouts, newest first.") List<Payout.Shown> payouts,
+
             @Property(value = "The cursor of the next page.", example = "out-1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override

@@ -17,8 +17,10 @@ import java.util.Optional;
 record ListRefunds(
         @Tenant int tenant,
         @Property("Only refunds with this status.") Optional<RefundStanding.Status> status,
+
         @Property(value = "Only refunds of this payment.", example = "p-1")
-                Optional<String> paymentId,
+        Optional<String> paymentId,
+
         ListPayments.Period period,
         @Listing.Limit int limit,
         @Listing.Cursor Optional<String> cursor)
@@ -26,8 +28,9 @@ record ListRefunds(
     /** A page of refunds. */
     record RefundList(
             @Property("The refunds, newest first.") List<Refund.Shown> refunds,
+
             @Property(value = "The cursor of the next page.", example = "r-1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
@@ -52,10 +55,8 @@ record ListRefunds(
                 .refunds
                 .find(new Refund.Id(tenant, row.reference()))
                 .filter(refund -> paymentId.map(refund.paymentId()::equals).orElse(true))
-                .filter(
-                        refund ->
-                                status.map(committed.books.standing(refund).status()::equals)
-                                        .orElse(true))
+                .filter(refund -> status.map(committed.books.standing(refund).status()::equals)
+                        .orElse(true))
                 .map(refund -> refund.shown(committed))
                 .stream()
                 .toList();

@@ -20,45 +20,38 @@ import java.util.TreeMap;
 
 /** Lists the sellers of a tenant by id. They have no index, so a worker reads them. */
 record ListSellers(
-        @Tenant int tenant, @Listing.Limit int limit, @Listing.Cursor Optional<String> cursor)
-        implements Survey<List<Seller.Shown>> {
+        @Tenant int tenant,
+        @Listing.Limit int limit,
+        @Listing.Cursor Optional<String> cursor) implements Survey<List<Seller.Shown>> {
     /** A page of sellers. */
     record SellerList(
             @Property("The sellers, by id.") List<Seller.Shown> sellers,
+
             @Property(value = "The cursor of the next page.", example = "s1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
     public List<Seller.Shown> part(Cut cut, Moment moment) {
         TreeMap<String, Seller> first = new TreeMap<>();
-        Seller.ROWS.forEach(
-                cut,
-                seller -> {
-                    if (seller.id().tenant() == tenant
-                            && seller.id().sellerId().compareTo(cursor.orElse("")) > 0) {
-                        first.put(seller.id().sellerId(), seller);
-                    }
-                    if (first.size() > limit + 1) {
-                        first.pollLastEntry();
-                    }
-                });
+        Seller.ROWS.forEach(cut, seller -> {
+            if (seller.id().tenant() == tenant && seller.id().sellerId().compareTo(cursor.orElse("")) > 0) {
+                first.put(seller.id().sellerId(), seller);
+            }
+            if (first.size() > limit + 1) {
+                first.pollLastEntry();
+            }
+        });
         Map<Seller.Id, String> accounts = new HashMap<>();
-        StripeTransfer.Destination.ROWS.forEach(
-                cut,
-                one -> {
-                    if (first.containsKey(one.id().sellerId())) {
-                        accounts.put(one.id(), one.account());
-                    }
-                });
+        StripeTransfer.Destination.ROWS.forEach(cut, one -> {
+            if (first.containsKey(one.id().sellerId())) {
+                accounts.put(one.id(), one.account());
+            }
+        });
         Set<Seller.Id> closed = new HashSet<>();
         Seller.Closed.ROWS.forEach(cut, one -> closed.add(one.id()));
         return first.values().stream()
-                .map(
-                        seller ->
-                                seller.shown(
-                                        accounts.getOrDefault(seller.id(), ""),
-                                        closed.contains(seller.id())))
+                .map(seller -> seller.shown(accounts.getOrDefault(seller.id(), ""), closed.contains(seller.id())))
                 .toList();
     }
 
@@ -66,9 +59,7 @@ record ListSellers(
     public Answer join(List<List<Seller.Shown>> parts) {
         List<Seller.Shown> all = parts.stream().flatMap(List::stream).toList();
         Optional<String> next =
-                all.size() > limit
-                        ? Optional.of(all.get(limit - 1).id().sellerId())
-                        : Optional.empty();
+                all.size() > limit ? Optional.of(all.get(limit - 1).id().sellerId()) : Optional.empty();
         return Answer.done(new SellerList(all.stream().limit(limit).toList(), next));
     }
 }

@@ -34,20 +34,34 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
 
     /** The stuck items by kind. */
     public record Stuck(
-            @Property("Payments that may have been charged.") List<StuckPayment> payments,
-            @Property("Refunds that the provider has not made.") List<StuckRefund> refunds,
-            @Property("Payouts that the provider has not confirmed.") List<StuckPayout> payouts,
-            @Property("Transfers that the wallet has refused.") List<StuckTransfer> transfers)
+            @Property("Payments that may have been charged.")
+            List<StuckPayment> payments,
+
+            @Property("Refunds that the provider has not made.")
+            List<StuckRefund> refunds,
+
+            @Property("Payouts that the provider has not confirmed.")
+            List<StuckPayout> payouts,
+
+            @Property("Transfers that the wallet has refused.")
+            List<StuckTransfer> transfers)
             implements RecordDocument {}
 
     /** A payment that may have been charged. */
     public record StuckPayment(
-            @Property(value = "The payment.", example = "p-1") String paymentId,
+            @Property(value = "The payment.", example = "p-1")
+            String paymentId,
+
             @Property("The status.") Payment.Status status,
-            @Property(value = "The amount.", example = "30.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The amount.", example = "30.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "The result of the last attempt.", example = "no answer in time")
-                    String lastResult) {
+            String lastResult) {
         static StuckPayment of(Payment payment) {
             int last = payment.attempts().size() - 1;
             return new StuckPayment(
@@ -61,14 +75,22 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
 
     /** The amount of a refund or payout, and the result of its last attempt. */
     public record Unconfirmed(
-            @Property(value = "The amount.", example = "10.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
-            @Property(value = "The last result.", example = "status 500") String lastResult) {}
+            @Property(value = "The amount.", example = "10.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
+            @Property(value = "The last result.", example = "status 500")
+            String lastResult) {}
 
     /** A refund that Stripe has not confirmed. */
     public record StuckRefund(
             Refund.Id id,
-            @Property(value = "The payment.", example = "p-1") String paymentId,
+
+            @Property(value = "The payment.", example = "p-1")
+            String paymentId,
+
             @Property(value = "The order.", example = "o-1") String orderId,
             Unconfirmed money) {
         static StuckRefund of(Refund.Shown refund) {
@@ -102,13 +124,19 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
     /** A ledger transfer that the wallet refused. */
     record StuckTransfer(
             @Property(value = "The source account.", example = "payments:pending:s1")
-                    String fromAccount,
+            String fromAccount,
+
             @Property(value = "The destination account.", example = "payments:payable:s1")
-                    String toAccount,
-            @Property(value = "The amount.", example = "10.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+            String toAccount,
+
+            @Property(value = "The amount.", example = "10.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:02Z")
-                    String retryAt) {
+            String retryAt) {
         static StuckTransfer of(PendingTransfer posting) {
             return new StuckTransfer(
                     Ledger.PREFIX + posting.from(),
@@ -121,57 +149,45 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
 
     @Override
     public Finding<Payments> ask(Payments committed, Moment now) {
-        return new Finding.Found<>(
-                Answer.done(
-                        new Stuck(
-                                payments(committed),
-                                refunds(committed),
-                                payouts(committed, now),
-                                transfers(committed))));
+        return new Finding.Found<>(Answer.done(
+                new Stuck(payments(committed), refunds(committed), payouts(committed, now), transfers(committed))));
     }
 
     private List<StuckPayment> payments(Payments committed) {
         long unknown = Payments.statusGroup(tenant, Payment.Status.UNKNOWN);
-        Stream<Payment> givenUp =
-                committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
-                        .filter(one -> one.retry().isOver());
-        Stream<Payment> overdue =
-                committed.sessionsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
-                        .filter(one -> one.id().tenant() == tenant && one.isOverdue())
-                        .flatMap(one -> unlessDebit(committed, one).stream());
-        return Stream.concat(givenUp, overdue).limit(COUNT_MAX).map(StuckPayment::of).toList();
+        Stream<Payment> givenUp = committed.paymentsByStatus.between(unknown, 0, Long.MAX_VALUE, COUNT_MAX).stream()
+                .filter(one -> one.retry().isOver());
+        Stream<Payment> overdue = committed.sessionsByTime.between(0, Retry.NEVER - 1, ALL_MAX).stream()
+                .filter(one -> one.id().tenant() == tenant && one.isOverdue())
+                .flatMap(one -> unlessDebit(committed, one).stream());
+        return Stream.concat(givenUp, overdue)
+                .limit(COUNT_MAX)
+                .map(StuckPayment::of)
+                .toList();
     }
 
     /** The payment of a session, unless it is a debit within its usual time. */
     private static Optional<Payment> unlessDebit(Payments committed, StripeSession session) {
         Payment payment = committed.payments.find(session.id()).orElseThrow();
-        boolean isUsual =
-                payment.status() == Payment.Status.PROCESSING
-                        && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
+        boolean isUsual = payment.status() == Payment.Status.PROCESSING
+                && session.retry().nextNanos() - payment.createdAtNanos() <= DEBIT_NANOS;
         return isUsual ? Optional.empty() : Optional.of(payment);
     }
 
     private List<StuckRefund> refunds(Payments committed) {
-        Stream<Refund> givenUp =
-                committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                        .filter(one -> one.id().tenant() == tenant)
-                        .map(one -> committed.refunds.find(one.id()).orElseThrow());
+        Stream<Refund> givenUp = committed.refundingByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                .filter(one -> one.id().tenant() == tenant)
+                .map(one -> committed.refunds.find(one.id()).orElseThrow());
         // The payment of a stuck refund may be archived.
         RecordArchive archive = committed.archive();
-        Stream<Refund> owed =
-                archive
-                        .readEach(
-                                committed.books.unreturned.between(tenant, tenant, ALL_MAX),
-                                one ->
-                                        committed
-                                                .refunds
-                                                .find(one.id())
-                                                .filter(refund -> isOwed(committed, refund)))
-                        .stream()
-                        .flatMap(Optional::stream);
+        Stream<Refund> owed = archive
+                .readEach(
+                        committed.books.unreturned.between(tenant, tenant, ALL_MAX),
+                        one -> committed.refunds.find(one.id()).filter(refund -> isOwed(committed, refund)))
+                .stream()
+                .flatMap(Optional::stream);
         return archive.readEach(
-                Stream.concat(givenUp, owed).limit(COUNT_MAX).toList(),
-                one -> StuckRefund.of(one.shown(committed)));
+                Stream.concat(givenUp, owed).limit(COUNT_MAX).toList(), one -> StuckRefund.of(one.shown(committed)));
     }
 
     private static boolean isOwed(Payments committed, Refund refund) {
@@ -180,16 +196,11 @@ public record ListStuck(@Tenant int tenant) implements Question<Payments> {
     }
 
     private List<StuckPayout> payouts(Payments committed, Moment now) {
-        Stream<Payout> givenUp =
-                committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
-                        .map(one -> committed.payouts.find(one.id()).orElseThrow())
-                        .filter(one -> one.isStuck(committed));
+        Stream<Payout> givenUp = committed.transfersByTime.between(Retry.NEVER, Retry.NEVER, ALL_MAX).stream()
+                .map(one -> committed.payouts.find(one.id()).orElseThrow())
+                .filter(one -> one.isStuck(committed));
         return Stream.concat(
-                        givenUp,
-                        committed
-                                .payoutsByTime
-                                .between(0, now.timeNanos() - PAYOUT_NANOS, ALL_MAX)
-                                .stream())
+                        givenUp, committed.payoutsByTime.between(0, now.timeNanos() - PAYOUT_NANOS, ALL_MAX).stream())
                 .filter(one -> one.id().tenant() == tenant)
                 .limit(COUNT_MAX)
                 .map(one -> one.shown(committed))

@@ -47,47 +47,43 @@ final class NewRequests {
     /** A request to add a seller. */
     record NewSeller(
             Seller.Id id,
-            @Property(value = "The name.", example = "Books", min = 1, max = 200) String name,
+
+            @Property(value = "The name.", example = "Books", min = 1, max = 200)
+            String name,
+
             @Property(value = "The currency of all orders; it cannot change.", example = "USD")
-                    String currency,
+            String currency,
+
             @Property(
-                            value = "The fee on delivered orders, in percent; 0 for a new seller.",
-                            example = "2.5",
-                            pattern = "^[0-9]{1,2}([.][0-9]{1,2})?$")
-                    Optional<String> feePercent,
+                    value = "The fee on delivered orders, in percent; 0 for a new seller.",
+                    example = "2.5",
+                    pattern = "^[0-9]{1,2}([.][0-9]{1,2})?$")
+            Optional<String> feePercent,
+
             @Property(
-                            value = "The connected account at Stripe that gets payouts.",
-                            example = "acct_1",
-                            max = 100,
-                            pattern = "^acct_[A-Za-z0-9]+$")
-                    Optional<String> stripeAccount) {
+                    value = "The connected account at Stripe that gets payouts.",
+                    example = "acct_1",
+                    max = 100,
+                    pattern = "^acct_[A-Za-z0-9]+$")
+            Optional<String> stripeAccount) {
         Read<SellerCommand> command(Request request, PaymentSettings settings) {
             boolean keepsFee = !names(SELLER, request, "fee_percent");
             boolean keepsAccount = !names(SELLER, request, "stripe_account");
-            return Denomination.of(request, "currency", currency)
-                    .then(
-                            money -> {
-                                SellerCommand.PutSeller put =
-                                        new SellerCommand.PutSeller(
-                                                id,
-                                                name,
-                                                money,
-                                                fee(feePercent.orElse("0")),
-                                                stripeAccount.orElse(""));
-                                return Read.good(
-                                        settings.isUpgraded().getAsBoolean()
-                                                ? new SellerCommand.ChangeSeller(
-                                                        put, keepsFee, keepsAccount)
-                                                : put);
-                            });
+            return Denomination.of(request, "currency", currency).then(money -> {
+                SellerCommand.PutSeller put = new SellerCommand.PutSeller(
+                        id, name, money, fee(feePercent.orElse("0")), stripeAccount.orElse(""));
+                return Read.good(
+                        settings.isUpgraded().getAsBoolean()
+                                ? new SellerCommand.ChangeSeller(put, keepsFee, keepsAccount)
+                                : put);
+            });
         }
 
         private static int fee(String feePercent) {
             int point = feePercent.indexOf('.');
             String whole = point < 0 ? feePercent : feePercent.substring(0, point);
             String rest = point < 0 ? "" : feePercent.substring(point + 1);
-            return Integer.parseInt(whole) * PERCENT
-                    + Integer.parseInt((rest + "00").substring(0, 2));
+            return Integer.parseInt(whole) * PERCENT + Integer.parseInt((rest + "00").substring(0, 2));
         }
     }
 
@@ -95,45 +91,45 @@ final class NewRequests {
     record NewPayment(
             Payment.Id id,
             Payment.Buyer buyer,
-            @Property(value = "The orders to pay.", max = Payment.ORDERS_MAX) List<NewOrder> orders,
+
+            @Property(value = "The orders to pay.", max = Payment.ORDERS_MAX)
+            List<NewOrder> orders,
+
             @Property(
-                            value = "The purchase in words.",
-                            example = "Two books",
-                            min = 1,
-                            max = PaymentDetails.DESCRIPTION_MAX)
-                    Optional<String> description,
+                    value = "The purchase in words.",
+                    example = "Two books",
+                    min = 1,
+                    max = PaymentDetails.DESCRIPTION_MAX)
+            Optional<String> description,
+
+            @Property(value = "Your own strings.", example = "{\"cart\":\"c-1\"}", type = Labels.LabelsType.class)
+            Optional<Labels> metadata,
+
             @Property(
-                            value = "Your own strings.",
-                            example = "{\"cart\":\"c-1\"}",
-                            type = Labels.LabelsType.class)
-                    Optional<Labels> metadata,
-            @Property(
-                            value = "The URL for a buyer who goes back without paying.",
-                            example = "https://shop.example/cart",
-                            max = PaymentSettings.URL_CHARS_MAX,
-                            pattern = PaymentSettings.URL_PATTERN)
-                    Optional<String> cancelUrl) {
+                    value = "The URL for a buyer who goes back without paying.",
+                    example = "https://shop.example/cart",
+                    max = PaymentSettings.URL_CHARS_MAX,
+                    pattern = PaymentSettings.URL_PATTERN)
+            Optional<String> cancelUrl) {
         ShopCommand command(PaymentSettings.Ticket ticket) {
-            ShopCommand.OpenPayment opening =
-                    new ShopCommand.OpenPayment(
-                            id,
-                            buyer,
-                            orders.stream().map(NewOrder::wanted).toList(),
-                            ticket.token(),
-                            ticket.secret(),
-                            ticket.isStripe());
+            ShopCommand.OpenPayment opening = new ShopCommand.OpenPayment(
+                    id,
+                    buyer,
+                    orders.stream().map(NewOrder::wanted).toList(),
+                    ticket.token(),
+                    ticket.secret(),
+                    ticket.isStripe());
             boolean areDescribed = orders.stream().anyMatch(order -> order.description.isPresent());
-            PaymentDetails details =
-                    new PaymentDetails(
-                            id,
-                            description.orElse(""),
-                            metadata.orElse(Labels.NONE),
-                            cancelUrl.orElse(""),
-                            areDescribed
-                                    ? orders.stream()
-                                            .map(order -> order.description.orElse(""))
-                                            .toList()
-                                    : List.of());
+            PaymentDetails details = new PaymentDetails(
+                    id,
+                    description.orElse(""),
+                    metadata.orElse(Labels.NONE),
+                    cancelUrl.orElse(""),
+                    areDescribed
+                            ? orders.stream()
+                                    .map(order -> order.description.orElse(""))
+                                    .toList()
+                            : List.of());
             return details.equals(PaymentDetails.none(id))
                     ? opening
                     : new ShopCommand.DescribePayment(opening, details);
@@ -143,73 +139,72 @@ final class NewRequests {
     /** An order in a request. */
     record NewOrder(
             Order.Wanted wanted,
+
             @Property(
-                            value = "The goods in words, for the buyer's page.",
-                            example = "A book",
-                            min = 1,
-                            max = PaymentDetails.DESCRIPTION_MAX)
-                    Optional<String> description) {}
+                    value = "The goods in words, for the buyer's page.",
+                    example = "A book",
+                    min = 1,
+                    max = PaymentDetails.DESCRIPTION_MAX)
+            Optional<String> description) {}
 
     /** A request to set a tenant's own account at Stripe. */
     record NewAccount(
             @Tenant int tenant,
+
             @Property(
-                            value = "The secret or restricted API key.",
-                            example = "sk_test_1",
-                            max = 250,
-                            pattern = "^[rs]k_(test|live)_[A-Za-z0-9_]+$")
-                    String secretKey,
+                    value = "The secret or restricted API key.",
+                    example = "sk_test_1",
+                    max = 250,
+                    pattern = "^[rs]k_(test|live)_[A-Za-z0-9_]+$")
+            String secretKey,
+
             @Property(
-                            value = "The secret that signs the account's webhooks.",
-                            example = "whsec_1",
-                            max = 250,
-                            pattern = "^whsec_[A-Za-z0-9_+/=]+$")
-                    Optional<String> webhookSecret) {}
+                    value = "The secret that signs the account's webhooks.",
+                    example = "whsec_1",
+                    max = 250,
+                    pattern = "^whsec_[A-Za-z0-9_+/=]+$")
+            Optional<String> webhookSecret) {}
 
     /** A request to pay a seller. */
     record NewPayout(
             Payout.Id id,
-            @Property(value = "The seller.", example = "s1", code = "invalid-id") String sellerId,
+
+            @Property(value = "The seller.", example = "s1", code = "invalid-id")
+            String sellerId,
+
             @Property(value = "The amount.", example = "29.25", type = AmountType.class)
-                    String amount,
+            String amount,
+
             @Property(value = "Whether you have paid the seller yourself.", defaultValue = "false")
-                    boolean manual) {
+            boolean manual) {
         SellerCommand command(PaymentSettings settings) {
             return settings.isUpgraded().getAsBoolean() || manual || settings.psp() == Psp.NONE
                     ? new SellerCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual)
-                    : new SellerCommand.PayOut(id, sellerId, amount, settings.stripe().isUsed());
+                    : new SellerCommand.PayOut(
+                            id, sellerId, amount, settings.stripe().isUsed());
         }
     }
 
     /** Whether a request has a member, if only as {@code null}. */
     private static boolean names(RecordRequest<?> form, Request request, String name) {
         return form.fields().stream()
-                .anyMatch(field -> field.name().equals(name) && request.find(field).isPresent());
+                .anyMatch(field ->
+                        field.name().equals(name) && request.find(field).isPresent());
     }
 
     static Endpoint<Payments> putStripeAccount(String path) {
         return submits(
-                RecordEndpoint.put(
-                        729,
-                        path,
-                        Endpoint.Scope.OPERATE,
-                        "Sets the tenant's own account at Stripe"),
+                RecordEndpoint.put(729, path, Endpoint.Scope.OPERATE, "Sets the tenant's own account at Stripe"),
                 ACCOUNT,
                 ProviderView.class,
-                (made, request) ->
-                        Read.good(
-                                new ModeCommand.PutStripeAccount(
-                                        new StripeAccount(
-                                                made.tenant,
-                                                made.secretKey,
-                                                made.webhookSecret.orElse("")),
-                                        !names(ACCOUNT, request, "webhook_secret"))));
+                (made, request) -> Read.good(new ModeCommand.PutStripeAccount(
+                        new StripeAccount(made.tenant, made.secretKey, made.webhookSecret.orElse("")),
+                        !names(ACCOUNT, request, "webhook_secret"))));
     }
 
     static Endpoint<Payments> putSeller(String path, PaymentSettings settings) {
         return submits(
-                RecordEndpoint.put(
-                        701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
+                RecordEndpoint.put(701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
                 SELLER,
                 Seller.Shown.class,
                 (made, request) -> made.command(request, settings));
@@ -217,11 +212,7 @@ final class NewRequests {
 
     static Endpoint<Payments> openPayment(String path, PaymentSettings settings) {
         return submits(
-                RecordEndpoint.post(
-                        704,
-                        path,
-                        Endpoint.Scope.WRITE,
-                        "Creates a payment for one or more orders"),
+                RecordEndpoint.post(704, path, Endpoint.Scope.WRITE, "Creates a payment for one or more orders"),
                 NewPayment.class,
                 Payment.Shown.class,
                 (made, request) -> Read.good(made.command(settings.ticket(request.tenant()))));
@@ -230,8 +221,7 @@ final class NewRequests {
     static Endpoint<Payments> payOut(String path, PaymentSettings settings) {
 
         return submits(
-                RecordEndpoint.post(
-                        711, path, Endpoint.Scope.OPERATE, "Creates a payout to a seller"),
+                RecordEndpoint.post(711, path, Endpoint.Scope.OPERATE, "Creates a payout to a seller"),
                 NewPayout.class,
                 Payout.Shown.class,
                 (made, request) -> Read.good(made.command(settings)));
@@ -259,9 +249,7 @@ final class NewRequests {
             Class<? extends Record> answer,
             BiFunction<F, Request, Read<? extends PaymentCommand>> command) {
         Verb.Reader<Verb.Intent<Payments>> reader =
-                request ->
-                        command.apply(form.read(request), request)
-                                .then(made -> Home.submit(request.tenant(), made));
+                request -> command.apply(form.read(request), request).then(made -> Home.submit(request.tenant(), made));
         return new Endpoint<>(
                 head.number(),
                 head.method(),
@@ -270,9 +258,6 @@ final class NewRequests {
                 head.summary(),
                 form.fields(),
                 Optional.empty(),
-                new Verb.Submit<>(
-                        RecordEndpoint.result(answer),
-                        List.of(Success.DONE, Success.CREATED),
-                        reader));
+                new Verb.Submit<>(RecordEndpoint.result(answer), List.of(Success.DONE, Success.CREATED), reader));
     }
 }

@@ -56,166 +56,102 @@ public final class PaymentEndpoints {
     private static final String RISK = "/v1/risk/rules";
     private static final String RECONCILIATIONS = "/v1/reconciliations";
 
-    private static final List<Endpoint<Payments>> RECORDS =
-            List.of(
-                    get(702, SELLER, READ, "Shows a seller")
-                            .asks(PaymentQuestion.ShowSeller.class, Seller.Shown.class),
-                    get(703, SELLER + "/balance", READ, "Shows the balances of a seller")
-                            .asks(PaymentQuestion.ShowBalance.class, Seller.Balance.class),
-                    get(705, PAYMENT, READ, "Shows a payment")
-                            .asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
-                    post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
-                            .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
-                    post(707, PAYMENT + "/refunds", WRITE, "Refunds an order, or a part of it")
-                            .submits(
-                                    RefundOrder.class,
-                                    Refund.Shown.class,
-                                    Success.DONE,
-                                    Success.CREATED),
-                    get(
-                                    708,
-                                    PAYMENTS + "/stuck",
-                                    READ,
-                                    "Lists the stuck payments, refunds, payouts and transfers")
-                            .asks(ListStuck.class, ListStuck.Stuck.class),
-                    post(
-                                    709,
-                                    PAYMENT + "/retry",
-                                    OPERATE,
-                                    "Retries the status look-up at the payment provider")
-                            .submits(ProviderCommand.RetryPayment.class, Payment.Shown.class),
-                    post(
-                                    710,
-                                    "/v1/orders/{order_id}/delivered",
-                                    WRITE,
-                                    "Marks an order as delivered, which makes it payable")
-                            .submits(ShopCommand.DeliverOrder.class, ShopEvent.Delivery.class),
-                    get(727, "/v1/disputes/{dispute_id}", READ, "Shows a dispute")
-                            .asks(PaymentQuestion.ShowDispute.class, Dispute.Shown.class),
-                    get(728, "/v1/psp", READ, "Shows the payment provider and its mode")
-                            .asks(PaymentQuestion.ShowProvider.class, ProviderView.class),
-                    RecordEndpoint.delete(
-                                    730,
-                                    STRIPE,
-                                    OPERATE,
-                                    "Returns the tenant to the node's provider")
-                            .submits(ModeCommand.RemoveStripeAccount.class, ProviderView.class),
-                    get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
-                            .asks(PaymentQuestion.ShowRefund.class, Refund.Shown.class),
-                    get(718, RISK, OPERATE, "Shows the risk rules")
-                            .asks(PaymentQuestion.ShowRiskRules.class, RiskRules.class),
-                    post(
-                                    719,
-                                    RECONCILIATIONS + "/run",
-                                    OPERATE,
-                                    "Starts the nightly reconciliation now")
-                            .submits(
-                                    RunCommand.StartRun.class,
-                                    Reconciliation.Shown.class,
-                                    Success.CREATED),
-                    get(720, RECONCILIATIONS, READ, "Lists reconciliations, newest first")
-                            .asks(
-                                    BookQuestion.ListReconciliations.class,
-                                    BookQuestion.ReconciliationList.class),
-                    get(
-                                    732,
-                                    RECONCILIATIONS + "/{reconciliation_id}",
-                                    READ,
-                                    "Shows a reconciliation")
-                            .asks(
-                                    BookQuestion.ShowReconciliation.class,
-                                    Reconciliation.Shown.class),
-                    get(712, PAYOUTS + "/{payout_id}", READ, "Shows a payout")
-                            .asks(PaymentQuestion.ShowPayout.class, Payout.Shown.class));
+    private static final List<Endpoint<Payments>> RECORDS = List.of(
+            get(702, SELLER, READ, "Shows a seller").asks(PaymentQuestion.ShowSeller.class, Seller.Shown.class),
+            get(703, SELLER + "/balance", READ, "Shows the balances of a seller")
+                    .asks(PaymentQuestion.ShowBalance.class, Seller.Balance.class),
+            get(705, PAYMENT, READ, "Shows a payment").asks(PaymentQuestion.ShowPayment.class, Payment.Shown.class),
+            post(706, PAYMENT + "/cancel", WRITE, "Cancels an unpaid payment")
+                    .submits(ShopCommand.CancelPayment.class, Payment.Shown.class),
+            post(707, PAYMENT + "/refunds", WRITE, "Refunds an order, or a part of it")
+                    .submits(RefundOrder.class, Refund.Shown.class, Success.DONE, Success.CREATED),
+            get(708, PAYMENTS + "/stuck", READ, "Lists the stuck payments, refunds, payouts and transfers")
+                    .asks(ListStuck.class, ListStuck.Stuck.class),
+            post(709, PAYMENT + "/retry", OPERATE, "Retries the status look-up at the payment provider")
+                    .submits(ProviderCommand.RetryPayment.class, Payment.Shown.class),
+            post(710, "/v1/orders/{order_id}/delivered", WRITE, "Marks an order as delivered, which makes it payable")
+                    .submits(ShopCommand.DeliverOrder.class, ShopEvent.Delivery.class),
+            get(727, "/v1/disputes/{dispute_id}", READ, "Shows a dispute")
+                    .asks(PaymentQuestion.ShowDispute.class, Dispute.Shown.class),
+            get(728, "/v1/psp", READ, "Shows the payment provider and its mode")
+                    .asks(PaymentQuestion.ShowProvider.class, ProviderView.class),
+            RecordEndpoint.delete(730, STRIPE, OPERATE, "Returns the tenant to the node's provider")
+                    .submits(ModeCommand.RemoveStripeAccount.class, ProviderView.class),
+            get(716, "/v1/refunds/{refund_id}", READ, "Shows a refund")
+                    .asks(PaymentQuestion.ShowRefund.class, Refund.Shown.class),
+            get(718, RISK, OPERATE, "Shows the risk rules").asks(PaymentQuestion.ShowRiskRules.class, RiskRules.class),
+            post(719, RECONCILIATIONS + "/run", OPERATE, "Starts the nightly reconciliation now")
+                    .submits(RunCommand.StartRun.class, Reconciliation.Shown.class, Success.CREATED),
+            get(720, RECONCILIATIONS, READ, "Lists reconciliations, newest first")
+                    .asks(BookQuestion.ListReconciliations.class, BookQuestion.ReconciliationList.class),
+            get(732, RECONCILIATIONS + "/{reconciliation_id}", READ, "Shows a reconciliation")
+                    .asks(BookQuestion.ShowReconciliation.class, Reconciliation.Shown.class),
+            get(712, PAYOUTS + "/{payout_id}", READ, "Shows a payout")
+                    .asks(PaymentQuestion.ShowPayout.class, Payout.Shown.class));
 
-    private static final List<Endpoint<Payments>> SANDBOX =
-            List.of(
-                    post(
-                                    713,
-                                    "/sandbox/payments/{payment_id}/pay",
-                                    WRITE,
-                                    "Simulates the buyer's payment in the sandbox")
-                            .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
-                    post(
-                                    731,
-                                    "/sandbox/payments/{payment_id}/simulate",
-                                    WRITE,
-                                    "Simulates a debit, a dispute or a fault in the sandbox")
-                            .submits(FaultCommand.Simulate.class, Payment.Shown.class));
+    private static final List<Endpoint<Payments>> SANDBOX = List.of(
+            post(713, "/sandbox/payments/{payment_id}/pay", WRITE, "Simulates the buyer's payment in the sandbox")
+                    .submits(ProviderCommand.PayForTest.class, Payment.Shown.class),
+            post(
+                            731,
+                            "/sandbox/payments/{payment_id}/simulate",
+                            WRITE,
+                            "Simulates a debit, a dispute or a fault in the sandbox")
+                    .submits(FaultCommand.Simulate.class, Payment.Shown.class));
 
     /** The member that the header Idempotency-Key supplies or repeats, by endpoint. */
-    private static final Map<Integer, String> IDS =
-            Map.of(704, "payment_id", 707, "refund_id", 711, "payout_id");
+    private static final Map<Integer, String> IDS = Map.of(704, "payment_id", 707, "refund_id", 711, "payout_id");
 
     private PaymentEndpoints() {}
 
     /** All endpoints, routed to the partition of the tenant's payments. */
     public static List<Endpoint<Payments>> all(PaymentSettings settings) {
-        Stream<Endpoint<Payments>> asked =
-                Stream.concat(
-                        Stream.of(
-                                CONDITIONS.guard(NewRequests.putSeller(SELLER, settings)),
-                                closing(733, "/close", "Refuses new payments to a seller", true),
-                                closing(
-                                        734,
-                                        "/reopen",
-                                        "Accepts payments to a seller again",
-                                        false),
-                                NewRequests.putStripeAccount(STRIPE),
-                                NewRequests.payOut(PAYOUTS, settings),
-                                CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
-                                NewRequests.openPayment(PAYMENTS, settings)),
-                        RECORDS.stream());
+        Stream<Endpoint<Payments>> asked = Stream.concat(
+                Stream.of(
+                        CONDITIONS.guard(NewRequests.putSeller(SELLER, settings)),
+                        closing(733, "/close", "Refuses new payments to a seller", true),
+                        closing(734, "/reopen", "Accepts payments to a seller again", false),
+                        NewRequests.putStripeAccount(STRIPE),
+                        NewRequests.payOut(PAYOUTS, settings),
+                        CONDITIONS.guard(NewRequests.putRiskRules(RISK)),
+                        NewRequests.openPayment(PAYMENTS, settings)),
+                RECORDS.stream());
         return Stream.of(
                         asked.map(PaymentEndpoints::home),
                         SANDBOX.stream()
-                                .map(
-                                        one ->
-                                                settings.psp() == Psp.SANDBOX
-                                                        ? home(one)
-                                                        : with(one, PaymentPages.off())),
+                                .map(one -> settings.psp() == Psp.SANDBOX ? home(one) : with(one, PaymentPages.off())),
                         ListEndpoints.ALL.stream(),
                         Stream.of(PaymentWatcher.endpoint(PAYMENT + "/live"), LedgerAudit.ENDPOINT))
                 .flatMap(endpoints -> endpoints)
                 .toList();
     }
 
-    private static Endpoint<Payments> closing(
-            int number, String verb, String summary, boolean isClosed) {
-        return CONDITIONS.guard(
-                post(number, SELLER + verb, OPERATE, summary)
-                        .submits(
-                                Seller.Id.class,
-                                Seller.Shown.class,
-                                (id, request) ->
-                                        Read.good(new SellerCommand.CloseSeller(id, isClosed))));
+    private static Endpoint<Payments> closing(int number, String verb, String summary, boolean isClosed) {
+        return CONDITIONS.guard(post(number, SELLER + verb, OPERATE, summary)
+                .submits(
+                        Seller.Id.class,
+                        Seller.Shown.class,
+                        (id, request) -> Read.good(new SellerCommand.CloseSeller(id, isClosed))));
     }
 
     private static Endpoint<Payments> home(Endpoint<Payments> endpoint) {
-        Verb<Payments> verb =
-                endpoint.verb() instanceof Verb.Submit<Payments> submit
-                        ? new Verb.Submit<>(
-                                submit.result(),
-                                submit.successes(),
-                                request ->
-                                        submit.reader()
-                                                .read(request)
-                                                .then(
-                                                        read ->
-                                                                Home.submit(
-                                                                        request.tenant(),
-                                                                        read.command())))
-                        : Home.asks((Verb.Ask<Payments>) endpoint.verb());
+        Verb<Payments> verb = endpoint.verb() instanceof Verb.Submit<Payments> submit
+                ? new Verb.Submit<>(
+                        submit.result(),
+                        submit.successes(),
+                        request -> submit.reader()
+                                .read(request)
+                                .then(read -> Home.submit(request.tenant(), read.command())))
+                : Home.asks((Verb.Ask<Payments>) endpoint.verb());
         return with(endpoint, verb);
     }
 
     @SuppressWarnings("unchecked")
     private static Endpoint<Payments> with(Endpoint<Payments> endpoint, Verb<Payments> verb) {
-        Optional<Field<String>> id =
-                endpoint.fields().stream()
-                        .filter(field -> field.name().equals(IDS.get(endpoint.number())))
-                        .findFirst()
-                        .map(field -> (Field<String>) field);
+        Optional<Field<String>> id = endpoint.fields().stream()
+                .filter(field -> field.name().equals(IDS.get(endpoint.number())))
+                .findFirst()
+                .map(field -> (Field<String>) field);
         return new Endpoint<>(
                 endpoint.number(),
                 endpoint.method(),

@@ -22,8 +22,7 @@ record SellerStatement(
         Seller.Id seller,
         ListPayments.Period period,
         @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor)
-        implements Listing<Payment, SellerStatement.OrderLine> {
+        @Listing.Cursor Optional<String> cursor) implements Listing<Payment, SellerStatement.OrderLine> {
     @Override
     public int tenant() {
         return seller.tenant();
@@ -32,29 +31,34 @@ record SellerStatement(
     /** A page of a statement. */
     record OrderLines(
             @Property("The orders, newest first.") List<OrderLine> orders,
+
             @Property(value = "The cursor of the next page.", example = "p-1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** An order with its part of the seller's balance. */
     record OrderLine(
             Payment.Id payment,
-            @Property(
-                            value = "The time of the payment's creation.",
-                            example = "2027-01-01T09:00:00.000000000Z")
-                    long createdAtNanos,
+
+            @Property(value = "The time of the payment's creation.", example = "2027-01-01T09:00:00.000000000Z")
+            long createdAtNanos,
+
             Order.Shown order,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "Your fee.", example = "0.75") String fee,
-            @Property(value = "Its part of the pending balance.", example = "0.00") String pending,
+
+            @Property(value = "Its part of the pending balance.", example = "0.00")
+            String pending,
+
             @Property(value = "Its part of the payable balance, before payouts.", example = "29.25")
-                    String payable) {}
+            String payable) {}
 
     @Override
     public Optional<PaymentRejection> missing(Payments committed) {
-        return committed.sellers.contains(seller)
-                ? Optional.empty()
-                : Optional.of(PaymentRejection.SELLER_NOT_FOUND);
+        return committed.sellers.contains(seller) ? Optional.empty() : Optional.of(PaymentRejection.SELLER_NOT_FOUND);
     }
 
     /** A charge that was taken back leaves its payment failed. */
@@ -81,11 +85,8 @@ record SellerStatement(
     public List<OrderLine> items(Payments committed, Payment row) {
         return IntStream.range(0, row.orders().size())
                 .filter(index -> row.orders().get(index).sellerId().equals(seller.sellerId()))
-                .filter(
-                        index ->
-                                row.isBooked()
-                                        && committed.books.standing(row).psp()
-                                                == committed.shownPsp(seller.tenant()))
+                .filter(index ->
+                        row.isBooked() && committed.books.standing(row).psp() == committed.shownPsp(seller.tenant()))
                 .mapToObj(index -> line(committed, row, index))
                 .toList();
     }
@@ -96,11 +97,7 @@ record SellerStatement(
         return new OrderLine(
                 payment.id(),
                 payment.createdAtNanos(),
-                PaymentView.order(
-                        payment,
-                        index,
-                        committed.books.standing(payment),
-                        committed.details(payment.id())),
+                PaymentView.order(payment, index, committed.books.standing(payment), committed.details(payment.id())),
                 money.code(),
                 money.format(order.fee()),
                 money.format(order.isDelivered() ? 0 : order.left()),

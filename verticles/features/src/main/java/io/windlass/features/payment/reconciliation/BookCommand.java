@@ -30,8 +30,7 @@ public sealed interface BookCommand extends PaymentCommand {
             UtcDay day,
             Reconciliation.Counts counts,
             List<Mismatch> kept,
-            @Since(2) String psp)
-            implements BookCommand {
+            @Since(2) String psp) implements BookCommand {
 
         @Override
         public boolean isOpening() {
@@ -49,8 +48,7 @@ public sealed interface BookCommand extends PaymentCommand {
     record Resolve(
             Mismatch.Id id,
             Mismatch.Action action,
-            @Property(value = "", max = REASON_MAX) String reason)
-            implements BookCommand {
+            @Property(value = "", max = REASON_MAX) String reason) implements BookCommand {
         /** The longest reason. */
         static final int REASON_MAX = 500;
 
@@ -61,7 +59,8 @@ public sealed interface BookCommand extends PaymentCommand {
                 return Outcome.refused(PaymentRejection.MISMATCH_NOT_FOUND);
             }
             if (!found.get().resolution().isEmpty()) {
-                return PaymentCommand.done(new BookEvent.Resolution(id, found.get().resolution()));
+                return PaymentCommand.done(
+                        new BookEvent.Resolution(id, found.get().resolution()));
             }
             if (action == Mismatch.Action.ACCEPT) {
                 return Outcome.logged(new BookEvent.Resolved(this));
@@ -73,15 +72,11 @@ public sealed interface BookCommand extends PaymentCommand {
 
         /** A payment that our book lacks is taken first; only the rest is a difference. */
         private Outcome<Payments> correct(Payments state, Mismatch mismatch) {
-            boolean changesPayment =
-                    state.books.isOpen(id.tenant()) && mismatch.kind() != Mismatch.Kind.LEDGER;
+            boolean changesPayment = state.books.isOpen(id.tenant()) && mismatch.kind() != Mismatch.Kind.LEDGER;
             if (changesPayment && Math.abs(mismatch.difference()) > ShopCommand.AMOUNT_MAX) {
                 return Outcome.refused(PaymentRejection.AMOUNT_TOO_LARGE);
             }
-            BookEvent corrected =
-                    changesPayment
-                            ? new BookEvent.EntryCorrected(this)
-                            : new BookEvent.Corrected(this);
+            BookEvent corrected = changesPayment ? new BookEvent.EntryCorrected(this) : new BookEvent.Corrected(this);
             return Correction.unbookedPayment(state, mismatch).isPresent()
                     ? new Outcome.Logged<>(List.of(new BookEvent.ChargeReported(this), corrected))
                     : Outcome.logged(corrected);

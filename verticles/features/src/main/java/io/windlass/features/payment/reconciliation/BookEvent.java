@@ -59,8 +59,7 @@ public sealed interface BookEvent extends PaymentEvent {
                 return;
             }
             Optional<Payment> unpaid =
-                    Correction.unbookedPayment(state, mismatch)
-                            .filter(one -> mismatch.difference() == one.amount());
+                    Correction.unbookedPayment(state, mismatch).filter(one -> mismatch.difference() == one.amount());
             if (unpaid.isPresent()) {
                 new Income(state, unpaid.get(), moment).take(PAID_BY_FILE);
             } else {
@@ -71,10 +70,7 @@ public sealed interface BookEvent extends PaymentEvent {
                                 mismatch.money(),
                                 Purpose.of("correction"),
                                 moment)
-                        .move(
-                                Ledger.PROVIDER + code,
-                                Ledger.DIFFERENCES + code,
-                                mismatch.difference());
+                        .move(Ledger.PROVIDER + code, Ledger.DIFFERENCES + code, mismatch.difference());
             }
         }
 
@@ -140,7 +136,8 @@ public sealed interface BookEvent extends PaymentEvent {
     /** The resolution of a mismatch. */
     record Resolution(
             Mismatch.Id id,
+
             @Property(value = "The action and its reason.", example = "accept: a test")
-                    String resolution)
+            String resolution)
             implements RecordDocument {}
 }

@@ -44,10 +44,7 @@ public final class BookPages {
                         Method.GET,
                         "/sandbox/settlements",
                         new Page.About(
-                                "Returns the sandbox's settlement file of a day",
-                                "",
-                                CSV,
-                                List.of(DATE, ERRORS)),
+                                "Returns the sandbox's settlement file of a day", "", CSV, List.of(DATE, ERRORS)),
                         Optional.of(Scope.READ),
                         BookPages::settlements),
                 new Page<>(
@@ -63,18 +60,14 @@ public final class BookPages {
                 new Page<>(
                         Method.GET,
                         "/v1/reconciliations/{reconciliation_id}/mismatches",
-                        Page.About.of(
-                                "Lists the mismatches of a reconciliation", PaymentPages.JSON),
+                        Page.About.of("Lists the mismatches of a reconciliation", PaymentPages.JSON),
                         Optional.of(Scope.READ),
                         BookPages::mismatches),
                 new Page<>(
                         Method.POST,
                         "/v1/reconciliations/{reconciliation_id}/mismatches/{mismatch_id}/resolve",
                         new Page.About(
-                                "Corrects or accepts a mismatch",
-                                PaymentPages.JSON,
-                                PaymentPages.JSON,
-                                List.of()),
+                                "Corrects or accepts a mismatch", PaymentPages.JSON, PaymentPages.JSON, List.of()),
                         Optional.of(Scope.OPERATE),
                         BookPages::resolve));
     }
@@ -86,9 +79,7 @@ public final class BookPages {
             return Read.good(UtcDay.at(request.timeNanos()));
         }
         try {
-            return UtcDay.of(LocalDate.parse(date))
-                    .map(Read::good)
-                    .orElse(new Read.Bad<>(UtcDay.INVALID));
+            return UtcDay.of(LocalDate.parse(date)).map(Read::good).orElse(new Read.Bad<>(UtcDay.INVALID));
         } catch (DateTimeException notADate) {
             return new Read.Bad<>(UtcDay.INVALID);
         }
@@ -96,14 +87,12 @@ public final class BookPages {
 
     private static Page.Reading<Payments> settlements(PageRequest request) {
         int tenant = request.tenant();
-        Read<SandboxDay> inquiry =
-                known(request.parameters().keySet(), List.of(DATE, ERRORS))
-                        .then(any -> day(request))
-                        .then(day -> Read.good(new SandboxDay(tenant, day)));
+        Read<SandboxDay> inquiry = known(request.parameters().keySet(), List.of(DATE, ERRORS))
+                .then(any -> day(request))
+                .then(day -> Read.good(new SandboxDay(tenant, day)));
         boolean hasMistakes = request.parameters().getOrDefault(ERRORS, "").equals("true");
         return new Page.Reading<>(
-                new Verb.Ask<>(
-                        RecordEndpoint.result(Reconciliation.Shown.class), ignored -> inquiry),
+                new Verb.Ask<>(RecordEndpoint.result(Reconciliation.Shown.class), ignored -> inquiry),
                 answer -> csv(answer, hasMistakes));
     }
 
@@ -112,40 +101,19 @@ public final class BookPages {
                 && accepted.document() instanceof BookQuestion.Entries entries)) {
             return Optional.empty();
         }
-        String csv =
-                hasMistakes
-                        ? SandboxFile.wrong(entries.entries())
-                        : SandboxFile.of(entries.entries());
+        String csv = hasMistakes ? SandboxFile.wrong(entries.entries()) : SandboxFile.of(entries.entries());
         return Optional.of(new PageAnswer(200, "text/csv; charset=utf-8", Map.of(), csv));
     }
 
     private static Page.Parts<Payments> reconcile(PageRequest request, PaymentSettings settings) {
         Map<String, String> parameters = request.parameters();
         Optional<String> psp = Optional.ofNullable(parameters.get(PSP));
-        Read<Upload> upload =
-                known(parameters.keySet(), FileOptions.NAMES)
-                        .then(
-                                any ->
-                                        psp.orElse(Upload.SANDBOX)
-                                                        .matches(
-                                                                Upload.SANDBOX
-                                                                        + "|"
-                                                                        + Upload.STRIPE)
-                                                ? day(request)
-                                                : Read.bad(
-                                                        FieldType.INVALID_FIELD,
-                                                        PSP,
-                                                        "psp must be sandbox or stripe"))
-                        .then(
-                                day ->
-                                        FileOptions.of(parameters)
-                                                .then(
-                                                        options ->
-                                                                Read.good(
-                                                                        new Upload(
-                                                                                request, day, psp,
-                                                                                options,
-                                                                                settings))));
+        Read<Upload> upload = known(parameters.keySet(), FileOptions.NAMES)
+                .then(any -> psp.orElse(Upload.SANDBOX).matches(Upload.SANDBOX + "|" + Upload.STRIPE)
+                        ? day(request)
+                        : Read.bad(FieldType.INVALID_FIELD, PSP, "psp must be sandbox or stripe"))
+                .then(day -> FileOptions.of(parameters)
+                        .then(options -> Read.good(new Upload(request, day, psp, options, settings))));
         return upload instanceof Read.Bad<Upload> bad
                 ? (bytes, isLast) -> Upload.reading(new Read.Bad<>(bad.why()))
                 : ((Read.Good<Upload>) upload).value();
@@ -155,8 +123,7 @@ public final class BookPages {
     private static Read<Boolean> known(Iterable<String> names, List<String> known) {
         for (String name : names) {
             if (!known.contains(name) && !name.equals("access_token")) {
-                return Read.bad(
-                        "unknown-field", Malformed.escaped(name), "this request has no such field");
+                return Read.bad("unknown-field", Malformed.escaped(name), "this request has no such field");
             }
         }
         return Read.good(true);
@@ -178,12 +145,10 @@ public final class BookPages {
         return new Page.Reading<>(
                 new Verb.Ask<>(
                         RecordEndpoint.result(Reconciliation.Shown.class),
-                        ignored ->
-                                Read.good(
-                                        Home.ask(
-                                                request.tenant(),
-                                                new BookQuestion.ListMismatches(
-                                                        request.tenant(), request.path().get(0))))),
+                        ignored -> Read.good(Home.ask(
+                                request.tenant(),
+                                new BookQuestion.ListMismatches(
+                                        request.tenant(), request.path().get(0))))),
                 BookPages::list);
     }
 
@@ -191,11 +156,8 @@ public final class BookPages {
         return new Page.Reading<>(
                 new Verb.Submit<>(
                         RecordEndpoint.result(BookEvent.Resolution.class),
-                        ignored ->
-                                known(
-                                                request.members().values().keySet(),
-                                                List.of("action", "reason"))
-                                        .then(any -> resolution(request))),
+                        ignored -> known(request.members().values().keySet(), List.of("action", "reason"))
+                                .then(any -> resolution(request))),
                 answer -> Optional.empty());
     }
 
@@ -203,10 +165,9 @@ public final class BookPages {
         String number = request.path().get(1);
         long mismatch = number.matches("[0-9]{1,9}") ? Long.parseLong(number) : 0;
         String word = request.members().text("action").orElse("");
-        Optional<Mismatch.Action> action =
-                Arrays.stream(Mismatch.Action.values())
-                        .filter(one -> one.word().equals(word))
-                        .findFirst();
+        Optional<Mismatch.Action> action = Arrays.stream(Mismatch.Action.values())
+                .filter(one -> one.word().equals(word))
+                .findFirst();
         String reason = request.members().text("reason").orElse("");
         if (action.isEmpty()) {
             return Read.bad(FieldType.INVALID_FIELD, "action", "action must be correct or accept");
@@ -227,29 +188,27 @@ public final class BookPages {
     private static Optional<PageAnswer> list(Answer answer) {
         return answer instanceof Answer.Accepted accepted
                         && accepted.document() instanceof BookQuestion.Mismatches found
-                ? Optional.of(
-                        new PageAnswer(
-                                200,
-                                "application/json",
-                                Map.of(),
-                                found.mismatches().stream()
-                                        .map(BookPages::json)
-                                        .toList()
-                                        .toString()))
+                ? Optional.of(new PageAnswer(
+                        200,
+                        "application/json",
+                        Map.of(),
+                        found.mismatches().stream()
+                                .map(BookPages::json)
+                                .toList()
+                                .toString()))
                 : Optional.empty();
     }
 
     private static String json(Mismatch one) {
-        return JsonText.of(
-                out -> {
-                    out.number("mismatch_id", one.id().mismatchId());
-                    out.text("kind", one.kind().word());
-                    out.text("reference", one.reference());
-                    textOrNothing(out, "ours", one.ours());
-                    textOrNothing(out, "theirs", one.theirs());
-                    out.text("suggestion", one.kind().suggestion());
-                    textOrNothing(out, "resolution", one.resolution());
-                });
+        return JsonText.of(out -> {
+            out.number("mismatch_id", one.id().mismatchId());
+            out.text("kind", one.kind().word());
+            out.text("reference", one.reference());
+            textOrNothing(out, "ours", one.ours());
+            textOrNothing(out, "theirs", one.theirs());
+            out.text("suggestion", one.kind().suggestion());
+            textOrNothing(out, "resolution", one.resolution());
+        });
     }
 
     private static void textOrNothing(DocumentWriter out, String name, String value) {

@@ -47,10 +47,7 @@ public sealed interface BookQuestion extends Question<Payments> {
                     .archive()
                     .readEach(
                             LongStream.rangeClosed(1, count)
-                                    .mapToObj(
-                                            number ->
-                                                    new Mismatch.Id(
-                                                            tenant, reconciliationId, number))
+                                    .mapToObj(number -> new Mismatch.Id(tenant, reconciliationId, number))
                                     .toList(),
                             id -> committed.reconciliations.mismatches.find(id).orElseThrow());
         }
@@ -77,38 +74,27 @@ public sealed interface BookQuestion extends Question<Payments> {
     /** Lists the reconciliations of a tenant. */
     record ListReconciliations(
             @Tenant int tenant,
-            @Property(
-                            value = "The page size.",
-                            example = "100",
-                            min = 1,
-                            max = 1_000,
-                            defaultValue = "100")
-                    int limit,
+
+            @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "100")
+            int limit,
+
             @Pages.NumberCursor Optional<String> cursor)
             implements BookQuestion {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
-            List<Reconciliation> found =
-                    committed.reconciliations.byTenant.descending(
-                            tenant, cursor.map(Long::parseLong).orElse(Long.MAX_VALUE), limit + 1);
-            Optional<String> next =
-                    found.stream()
-                            .skip(limit)
-                            .findFirst()
-                            .map(one -> Long.toString(one.sequence()));
-            return new Finding.Found<>(
-                    Answer.done(
-                            new ReconciliationList(
-                                    found.stream().limit(limit).map(Reconciliation::shown).toList(),
-                                    next)));
+            List<Reconciliation> found = committed.reconciliations.byTenant.descending(
+                    tenant, cursor.map(Long::parseLong).orElse(Long.MAX_VALUE), limit + 1);
+            Optional<String> next = found.stream().skip(limit).findFirst().map(one -> Long.toString(one.sequence()));
+            return new Finding.Found<>(Answer.done(new ReconciliationList(
+                    found.stream().limit(limit).map(Reconciliation::shown).toList(), next)));
         }
     }
 
     /** A page of reconciliations. */
     record ReconciliationList(
-            @Property("The reconciliations, newest first.")
-                    List<Reconciliation.Shown> reconciliations,
+            @Property("The reconciliations, newest first.") List<Reconciliation.Shown> reconciliations,
+
             @Property(value = "The cursor of the next page.", example = "17")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 }

@@ -99,8 +99,7 @@ final class Comparison {
         }
     }
 
-    private <T> Optional<T> waitOrCount(
-            Map<SettlementItem.Id, T> waiting, SettlementItem.Id id, Supplier<T> first) {
+    private <T> Optional<T> waitOrCount(Map<SettlementItem.Id, T> waiting, SettlementItem.Id id, Supplier<T> first) {
         if (waiting.size() < WAITING_MAX || waiting.containsKey(id)) {
             return Optional.of(waiting.computeIfAbsent(id, absent -> first.get()));
         }
@@ -115,9 +114,7 @@ final class Comparison {
     boolean judge(Payments committed, int count) {
         fetch(
                 committed,
-                Stream.concat(
-                                doubtful.values().stream().map(tally -> tally.entry),
-                                failed.values().stream())
+                Stream.concat(doubtful.values().stream().map(tally -> tally.entry), failed.values().stream())
                         .limit(count)
                         .toList());
         for (int i = 0; i < count && !(doubtful.isEmpty() && failed.isEmpty()); i++) {
@@ -140,21 +137,14 @@ final class Comparison {
                 BookEntry entry = ours(committed, ours);
                 long booked = booked(committed, ours, Long.MAX_VALUE);
                 if (entry.item().isPresent() && !entry.isPending() && booked != 0) {
-                    report(
-                            Kind.MISSING_THERE,
-                            ours,
-                            words(ours.money(), booked),
-                            "",
-                            -ours.signed());
+                    report(Kind.MISSING_THERE, ours, words(ours.money(), booked), "", -ours.signed());
                 }
             }
         }
     }
 
     private void fetch(Payments committed, List<SettlementItem> entries) {
-        committed
-                .archive()
-                .readEach(entries, entry -> fetch(committed, entry.kind(), entry.reference()));
+        committed.archive().readEach(entries, entry -> fetch(committed, entry.kind(), entry.reference()));
     }
 
     /**
@@ -205,12 +195,7 @@ final class Comparison {
         SettlementItem ours = ours(committed, theirs).item().orElse(theirs);
         long booked = booked(committed, ours, Long.MAX_VALUE);
         if (booked != 0) {
-            report(
-                    Kind.STATUS,
-                    ours,
-                    words(ours.money(), booked),
-                    theirs.words() + Mismatch.FAILED,
-                    -ours.signed());
+            report(Kind.STATUS, ours, words(ours.money(), booked), theirs.words() + Mismatch.FAILED, -ours.signed());
             unmatched++;
         }
     }
@@ -218,9 +203,7 @@ final class Comparison {
     /** An entry that the provider took back on a later day still belongs in the file of its own. */
     private boolean agrees(Payments committed, SettlementItem theirs) {
         BookEntry ours = ours(committed, theirs);
-        long booked =
-                ours.signedAt(day.lastNanos())
-                        + Adjustments.total(committed, theirs.id(), theirs.money());
+        long booked = ours.signedAt(day.lastNanos()) + Adjustments.total(committed, theirs.id(), theirs.money());
         return booked != 0
                 && booked == theirs.signed()
                 && ours.item().map(item -> item.money().equals(theirs.money())).orElse(true);
@@ -239,14 +222,12 @@ final class Comparison {
                     theirs.signed() - item.signed());
             return;
         }
-        Optional<Payment> unbooked =
-                ours.payment()
-                        .filter(payment -> theirs.kind() == SettlementItem.Kind.CHARGE)
-                        .filter(payment -> payment.id().paymentId().equals(theirs.reference()));
-        Optional<String> status =
-                ours.item()
-                        .map(item -> "FAILED")
-                        .or(() -> unbooked.map(payment -> payment.status().word()));
+        Optional<Payment> unbooked = ours.payment()
+                .filter(payment -> theirs.kind() == SettlementItem.Kind.CHARGE)
+                .filter(payment -> payment.id().paymentId().equals(theirs.reference()));
+        Optional<String> status = ours.item()
+                .map(item -> "FAILED")
+                .or(() -> unbooked.map(payment -> payment.status().word()));
         report(
                 status.isPresent() ? Kind.STATUS : Kind.MISSING_HERE,
                 theirs,
@@ -261,21 +242,17 @@ final class Comparison {
 
     /** The signed amount that our book had for an entry at {@code nanos}, with its corrections. */
     private long booked(Payments committed, SettlementItem entry, long nanos) {
-        return ours(committed, entry).signedAt(nanos)
-                + Adjustments.total(committed, entry.id(), entry.money());
+        return ours(committed, entry).signedAt(nanos) + Adjustments.total(committed, entry.id(), entry.money());
     }
 
     private static String words(Denomination money, long signed) {
         return money.format(signed) + " " + money.code();
     }
 
-    private void report(
-            Kind kind, SettlementItem entry, String ours, String theirs, long difference) {
+    private void report(Kind kind, SettlementItem entry, String ours, String theirs, long difference) {
         mismatches++;
         if (kept.size() < KEPT_MAX) {
-            kept.add(
-                    Mismatch.found(
-                            kind, entry.reference(), ours, theirs, difference, entry.money()));
+            kept.add(Mismatch.found(kind, entry.reference(), ours, theirs, difference, entry.money()));
         }
     }
 }

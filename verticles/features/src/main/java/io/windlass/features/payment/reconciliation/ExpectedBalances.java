@@ -44,11 +44,7 @@ final class ExpectedBalances {
         }
 
         private Expected plus(Expected more) {
-            return new Expected(
-                    money,
-                    balance + more.balance,
-                    incoming + more.incoming,
-                    outgoing + more.outgoing);
+            return new Expected(money, balance + more.balance, incoming + more.incoming, outgoing + more.outgoing);
         }
     }
 
@@ -94,8 +90,7 @@ final class ExpectedBalances {
 
     /** Keeps only the few standings that change a position. */
     private void keep(PaymentStanding standing) {
-        if (standing.id().tenant() == tenant
-                && (standing.accounts().isApart() || standing.unallocated() != 0)) {
+        if (standing.id().tenant() == tenant && (standing.accounts().isApart() || standing.unallocated() != 0)) {
             payments.put(standing.id(), standing);
         }
     }
@@ -108,22 +103,16 @@ final class ExpectedBalances {
 
     private void addPayment(Payment payment) {
         if (payment.id().tenant() == tenant) {
-            add(
-                    Position.of(
-                            payment,
-                            payments.getOrDefault(
-                                    payment.id(), PaymentStanding.of(payment.id(), plain))));
+            add(Position.of(payment, payments.getOrDefault(payment.id(), PaymentStanding.of(payment.id(), plain))));
         }
     }
 
     private void addPayout(Payout payout) {
         if (payout.id().tenant() == tenant) {
-            add(
-                    Position.of(
-                            payout,
-                            payouts.getOrDefault(
-                                    payout.id(), PayoutStanding.of(payout.id(), plain, false)),
-                            sellers.get(payout.sellerId())));
+            add(Position.of(
+                    payout,
+                    payouts.getOrDefault(payout.id(), PayoutStanding.of(payout.id(), plain, false)),
+                    sellers.get(payout.sellerId())));
         }
     }
 
@@ -157,15 +146,12 @@ final class ExpectedBalances {
     private void add(Position position) {
         if (position.accounts().tenant() == tenant) {
             position.balances()
-                    .forEach(
-                            (account, balance) ->
-                                    add(position.accounts().name(account), balance, 0, 0));
+                    .forEach((account, balance) -> add(position.accounts().name(account), balance, 0, 0));
         }
     }
 
     private void add(String account, long balance, long incoming, long outgoing) {
         accounts.computeIfPresent(
-                Ledger.PREFIX + account,
-                (id, old) -> old.plus(new Expected(old.money, balance, incoming, outgoing)));
+                Ledger.PREFIX + account, (id, old) -> old.plus(new Expected(old.money, balance, incoming, outgoing)));
     }
 }

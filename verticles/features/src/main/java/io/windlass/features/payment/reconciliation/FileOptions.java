@@ -20,32 +20,29 @@ record FileOptions(Map<String, String> parameters) {
     static final String AMOUNT_UNIT = "amount_unit";
 
     /** The names of all parameters of an upload. */
-    static final List<String> NAMES =
-            List.of(
-                    "date",
-                    "psp",
-                    "reference_column",
-                    "amount_column",
-                    "currency_column",
-                    "type_column",
-                    "status_column",
-                    "charge_types",
-                    "refund_types",
-                    "succeeded_statuses",
-                    "failed_statuses",
-                    "skipped",
-                    DECIMAL_MARK,
-                    AMOUNT_UNIT);
+    static final List<String> NAMES = List.of(
+            "date",
+            "psp",
+            "reference_column",
+            "amount_column",
+            "currency_column",
+            "type_column",
+            "status_column",
+            "charge_types",
+            "refund_types",
+            "succeeded_statuses",
+            "failed_statuses",
+            "skipped",
+            DECIMAL_MARK,
+            AMOUNT_UNIT);
 
     static Read<FileOptions> of(Map<String, String> parameters) {
         if (!parameters.getOrDefault(DECIMAL_MARK, "point").matches("point|comma")) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, DECIMAL_MARK, "decimal_mark must be point or comma");
+            return Read.bad(FieldType.INVALID_FIELD, DECIMAL_MARK, "decimal_mark must be point or comma");
         }
         return parameters.getOrDefault(AMOUNT_UNIT, "major").matches("major|minor")
                 ? Read.good(new FileOptions(parameters))
-                : Read.bad(
-                        FieldType.INVALID_FIELD, AMOUNT_UNIT, "amount_unit must be major or minor");
+                : Read.bad(FieldType.INVALID_FIELD, AMOUNT_UNIT, "amount_unit must be major or minor");
     }
 
     /**
@@ -69,8 +66,7 @@ record FileOptions(Map<String, String> parameters) {
     }
 
     Optional<Character> decimalMark() {
-        return Optional.ofNullable(parameters.get(DECIMAL_MARK))
-                .map(mark -> mark.equals("point") ? '.' : ',');
+        return Optional.ofNullable(parameters.get(DECIMAL_MARK)).map(mark -> mark.equals("point") ? '.' : ',');
     }
 
     boolean isMinor() {

@@ -22,34 +22,39 @@ import java.util.Optional;
 /** Compares the wallet's accounts of payments with the payments, at one position of the log. */
 public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.AccountMismatch>> {
     static final String PATH = "/v1/audit/payments";
-    public static final Endpoint<Payments> ENDPOINT =
-            new Endpoint<>(
-                    721,
-                    Endpoint.Method.GET,
-                    PATH,
-                    Endpoint.Scope.READ,
-                    "Reconciles the ledger with the payments",
-                    List.of(),
-                    Optional.empty(),
-                    new Verb.Scan<>(
-                            RecordEndpoint.result(Findings.class),
-                            request -> new LedgerAudit(request.tenant())));
+    public static final Endpoint<Payments> ENDPOINT = new Endpoint<>(
+            721,
+            Endpoint.Method.GET,
+            PATH,
+            Endpoint.Scope.READ,
+            "Reconciles the ledger with the payments",
+            List.of(),
+            Optional.empty(),
+            new Verb.Scan<>(RecordEndpoint.result(Findings.class), request -> new LedgerAudit(request.tenant())));
 
     private static final int LISTED_MAX = 100;
 
     /** The result of an audit. */
     public record Findings(
             @Property(value = "The number of accounts with a wrong balance.", example = "1")
-                    int mismatches,
+            int mismatches,
+
             @Property("The first 100 of them.") List<AccountMismatch> accounts)
             implements RecordDocument {}
 
     /** An account with a wrong balance. */
     record AccountMismatch(
-            @Property(value = "The account.", example = "payments:fees:USD") String accountId,
-            @Property(value = "The currency.", example = "USD") String currency,
-            @Property(value = "The balance by the payments.", example = "0.75") String expected,
-            @Property(value = "The balance in the ledger.", example = "0.50") String posted) {}
+            @Property(value = "The account.", example = "payments:fees:USD")
+            String accountId,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
+            @Property(value = "The balance by the payments.", example = "0.75")
+            String expected,
+
+            @Property(value = "The balance in the ledger.", example = "0.50")
+            String posted) {}
 
     @Override
     public List<AccountMismatch> part(Cut cut, Moment moment) {
@@ -59,27 +64,22 @@ public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.Account
         }
         Map<String, Long> balances = PostedBalances.of(cut, tenant, expected.keySet());
         List<AccountMismatch> wrong = new ArrayList<>();
-        expected.forEach(
-                (id, account) -> {
-                    long posted = balances.getOrDefault(id, 0L);
-                    long surplus = account.surplus(posted);
-                    Denomination money = account.money();
-                    if (surplus != 0) {
-                        wrong.add(
-                                new AccountMismatch(
-                                        id,
-                                        money.code(),
-                                        money.format(posted - surplus),
-                                        money.format(posted)));
-                    }
-                });
+        expected.forEach((id, account) -> {
+            long posted = balances.getOrDefault(id, 0L);
+            long surplus = account.surplus(posted);
+            Denomination money = account.money();
+            if (surplus != 0) {
+                wrong.add(new AccountMismatch(id, money.code(), money.format(posted - surplus), money.format(posted)));
+            }
+        });
         return wrong;
     }
 
     @Override
     public Answer join(List<List<AccountMismatch>> parts) {
         List<AccountMismatch> wrong = parts.stream().flatMap(List::stream).toList();
-        return Answer.done(new Findings(wrong.size(), wrong.stream().limit(LISTED_MAX).toList()));
+        return Answer.done(
+                new Findings(wrong.size(), wrong.stream().limit(LISTED_MAX).toList()));
     }
 
     /** Reads the answer of an audit as the mismatches of a reconciliation. */
@@ -96,8 +96,7 @@ public record LedgerAudit(int tenant) implements Survey<List<LedgerAudit.Account
     private static Mismatch mismatch(JsonMembers account, Denomination money) {
         String expected = account.text("expected").orElseThrow();
         String posted = account.text("posted").orElseThrow();
-        long surplus =
-                Long.parseLong(posted.replace(".", "")) - Long.parseLong(expected.replace(".", ""));
+        long surplus = Long.parseLong(posted.replace(".", "")) - Long.parseLong(expected.replace(".", ""));
         return Mismatch.found(
                 Mismatch.Kind.LEDGER,
                 account.text("account_id").orElseThrow(),

@@ -47,13 +47,12 @@ public record ReconciliationSteps(Payments committed, long nowNanos) {
     }
 
     private UtcDay nextDay(int tenant, long yesterday) {
-        long last =
-                committed
-                        .reconciliations
-                        .nights
-                        .find(tenant)
-                        .map(night -> night.day().number())
-                        .orElse(yesterday - 1);
+        long last = committed
+                .reconciliations
+                .nights
+                .find(tenant)
+                .map(night -> night.day().number())
+                .orElse(yesterday - 1);
         return new UtcDay(Math.max(last, yesterday - DAYS_MAX) + 1);
     }
 
@@ -61,20 +60,16 @@ public record ReconciliationSteps(Payments committed, long nowNanos) {
     private RunCommand span(Reconciliation run) {
         int tenant = run.id().tenant();
         long first = run.cursorNanos();
-        long last =
+        long last = Math.min(
+                run.day().lastNanos(),
                 Math.min(
-                        run.day().lastNanos(),
-                        Math.min(
-                                committed.sandboxByTime.end(tenant, first, SPAN_ENTRIES),
-                                committed.oursByTime.end(tenant, first, SPAN_ENTRIES)));
+                        committed.sandboxByTime.end(tenant, first, SPAN_ENTRIES),
+                        committed.oursByTime.end(tenant, first, SPAN_ENTRIES)));
         Comparison comparison = new Comparison(tenant, false, run.day());
         committed
                 .sandboxByTime
                 .between(tenant, first, last, Integer.MAX_VALUE)
-                .forEach(
-                        theirs ->
-                                comparison.add(
-                                        committed, theirs, SettlementColumns.Verdict.SUCCEEDED));
+                .forEach(theirs -> comparison.add(committed, theirs, SettlementColumns.Verdict.SUCCEEDED));
         comparison.judge(committed, Integer.MAX_VALUE);
         comparison.findMissing(
                 committed,
@@ -96,11 +91,10 @@ public record ReconciliationSteps(Payments committed, long nowNanos) {
         return new Effect<>(
                 "audit " + run.sequence() + "/" + attempt,
                 new NodeCall(tenant, "GET " + LedgerAudit.PATH, out -> {}),
-                result ->
-                        new RunCommand.NoteAudit(
-                                run.id(),
-                                attempt,
-                                result.members().number("mismatches").map(Long::intValue),
-                                LedgerAudit.mismatches(result.members(), currencies)));
+                result -> new RunCommand.NoteAudit(
+                        run.id(),
+                        attempt,
+                        result.members().number("mismatches").map(Long::intValue),
+                        LedgerAudit.mismatches(result.members(), currencies)));
     }
 }

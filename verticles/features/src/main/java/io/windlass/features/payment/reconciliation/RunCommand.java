@@ -20,8 +20,9 @@ public sealed interface RunCommand extends PaymentCommand {
     @Message(value = 0x0719, format = 2)
     record StartRun(
             @Tenant int tenant,
+
             @Property(value = "The day in UTC; today by default.", example = "2027-01-01")
-                    Optional<LocalDate> date)
+            Optional<LocalDate> date)
             implements RunCommand {
         @Override
         public boolean isOpening() {
@@ -30,7 +31,8 @@ public sealed interface RunCommand extends PaymentCommand {
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            Optional<UtcDay> day = UtcDay.of(date.orElse(UtcDay.at(moment.timeNanos()).date()));
+            Optional<UtcDay> day =
+                    UtcDay.of(date.orElse(UtcDay.at(moment.timeNanos()).date()));
             return day.isEmpty()
                     ? Outcome.answered(UtcDay.INVALID)
                     : Outcome.logged(new RunEvent.RunStarted(this, day.get()));
@@ -48,35 +50,27 @@ public sealed interface RunCommand extends PaymentCommand {
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isCovered =
-                    state.reconciliations
-                            .nights
-                            .find(tenant)
-                            .filter(last -> last.day().number() >= day.number())
-                            .isPresent();
-            return isCovered
-                    ? PaymentCommand.nothing()
-                    : Outcome.logged(new RunEvent.NightStarted(this));
+            boolean isCovered = state.reconciliations
+                    .nights
+                    .find(tenant)
+                    .filter(last -> last.day().number() >= day.number())
+                    .isPresent();
+            return isCovered ? PaymentCommand.nothing() : Outcome.logged(new RunEvent.NightStarted(this));
         }
     }
 
     /** Records the comparison of the sandbox's entries in a span of time. Sent by the node. */
     @Message(value = 0x071B, format = 2)
     record NoteSpan(
-            Reconciliation.Id id,
-            long firstNanos,
-            long lastNanos,
-            Reconciliation.Counts counts,
-            List<Mismatch> kept)
+            Reconciliation.Id id, long firstNanos, long lastNanos, Reconciliation.Counts counts, List<Mismatch> kept)
             implements RunCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isNext =
-                    state.reconciliations
-                            .all
-                            .find(id)
-                            .filter(run -> run.cursorNanos() == firstNanos)
-                            .isPresent();
+            boolean isNext = state.reconciliations
+                    .all
+                    .find(id)
+                    .filter(run -> run.cursorNanos() == firstNanos)
+                    .isPresent();
             return isNext ? Outcome.logged(new RunEvent.SpanNoted(this)) : PaymentCommand.nothing();
         }
     }
@@ -87,20 +81,16 @@ public sealed interface RunCommand extends PaymentCommand {
      * @param mismatches their number; empty if the audit gave no result
      */
     @Message(value = 0x071C, format = 2)
-    record NoteAudit(
-            Reconciliation.Id id, int attempt, Optional<Integer> mismatches, List<Mismatch> kept)
+    record NoteAudit(Reconciliation.Id id, int attempt, Optional<Integer> mismatches, List<Mismatch> kept)
             implements RunCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isAwaited =
-                    state.reconciliations
-                            .all
-                            .find(id)
-                            .filter(run -> run.retry().attempts() == attempt)
-                            .isPresent();
-            return isAwaited
-                    ? Outcome.logged(new RunEvent.AuditNoted(this))
-                    : PaymentCommand.nothing();
+            boolean isAwaited = state.reconciliations
+                    .all
+                    .find(id)
+                    .filter(run -> run.retry().attempts() == attempt)
+                    .isPresent();
+            return isAwaited ? Outcome.logged(new RunEvent.AuditNoted(this)) : PaymentCommand.nothing();
         }
     }
 }

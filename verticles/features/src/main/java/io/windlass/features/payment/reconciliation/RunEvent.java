@@ -36,11 +36,8 @@ public sealed interface RunEvent extends PaymentEvent {
     record NightStarted(RunCommand.StartNight cause) implements RunEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            state.reconciliations.nights.put(
-                    new Reconciliations.LastNight(cause.tenant(), cause.day()));
-            state.reconciliations.put(
-                    Reconciliation.begin(cause.tenant(), "nightly", cause.day(), moment),
-                    List.of());
+            state.reconciliations.nights.put(new Reconciliations.LastNight(cause.tenant(), cause.day()));
+            state.reconciliations.put(Reconciliation.begin(cause.tenant(), "nightly", cause.day(), moment), List.of());
         }
     }
 
@@ -50,8 +47,7 @@ public sealed interface RunEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
-            state.reconciliations.put(
-                    run.compared(cause.lastNanos(), cause.counts(), moment), cause.kept());
+            state.reconciliations.put(run.compared(cause.lastNanos(), cause.counts(), moment), cause.kept());
         }
     }
 
@@ -61,17 +57,13 @@ public sealed interface RunEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Reconciliation run = state.reconciliations.all.find(cause.id()).orElseThrow();
-            Reconciliation after =
-                    cause.mismatches()
-                            .map(count -> run.finished(new Reconciliation.Counts(0, 0, count)))
-                            .orElseGet(() -> run.retried(moment));
+            Reconciliation after = cause.mismatches()
+                    .map(count -> run.finished(new Reconciliation.Counts(0, 0, count)))
+                    .orElseGet(() -> run.retried(moment));
             state.reconciliations.put(after, cause.kept());
             if (after.retry().isOver()) {
                 state.announce(
-                        run.id().tenant(),
-                        run.id().reconciliationId(),
-                        WebhookEvents.RECONCILIATION_ENDED,
-                        moment);
+                        run.id().tenant(), run.id().reconciliationId(), WebhookEvents.RECONCILIATION_ENDED, moment);
             }
         }
     }

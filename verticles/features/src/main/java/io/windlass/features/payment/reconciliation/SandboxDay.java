@@ -37,26 +37,20 @@ final class SandboxDay implements Verb.Gathering<Payments> {
 
     @Override
     public BoundLookup<Payments> question(int index) {
-        return new Look(tenant, nextNanos, day.lastNanos())
-                .into(
-                        part -> {
-                            entries.addAll(part.entries);
-                            nextNanos = part.lastNanos + 1;
-                        });
+        return new Look(tenant, nextNanos, day.lastNanos()).into(part -> {
+            entries.addAll(part.entries);
+            nextNanos = part.lastNanos + 1;
+        });
     }
 
     /** The entries up to a time. */
     private record Part(List<SettlementItem> entries, long lastNanos) {}
 
-    private record Look(int tenant, long fromNanos, long toNanos)
-            implements RowLookup<Payments, Part> {
+    private record Look(int tenant, long fromNanos, long toNanos) implements RowLookup<Payments, Part> {
         @Override
         public Part read(Payments committed, Moment now) {
-            long last =
-                    Math.min(
-                            toNanos, committed.sandboxByTime.end(tenant, fromNanos, ROUND_ENTRIES));
-            List<SettlementItem> found =
-                    committed.sandboxByTime.between(tenant, fromNanos, last, Integer.MAX_VALUE);
+            long last = Math.min(toNanos, committed.sandboxByTime.end(tenant, fromNanos, ROUND_ENTRIES));
+            List<SettlementItem> found = committed.sandboxByTime.between(tenant, fromNanos, last, Integer.MAX_VALUE);
             committed.archive().requireFetched();
             return new Part(found, last);
         }

@@ -38,9 +38,7 @@ final class SandboxFile {
                         default -> "";
                     });
         }
-        entries.stream()
-                .findFirst()
-                .ifPresent(one -> csv.append(line(one, "unknown-1", one.signed(), DONE)));
+        entries.stream().findFirst().ifPresent(one -> csv.append(line(one, "unknown-1", one.signed(), DONE)));
         return csv.toString();
     }
 

@@ -20,9 +20,7 @@ final class SeenEntries {
         size++;
         if (size > slots.length / 4 * 3) {
             long[] larger = new long[2 * slots.length];
-            Arrays.stream(slots)
-                    .filter(one -> one != 0)
-                    .forEach(one -> larger[slot(larger, one)] = one);
+            Arrays.stream(slots).filter(one -> one != 0).forEach(one -> larger[slot(larger, one)] = one);
             slots = larger;
         }
         return true;

@@ -24,32 +24,29 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
 
     /** Digits and their marks between affixes. The dot of {@code Fr.} or {@code kr.} is no mark. */
     private static final Pattern AMOUNT =
-            Pattern.compile(
-                    "([^0-9]*?)((?:(?<!\\p{L})[.,])?[0-9](?:[0-9.,'’\\h]*[0-9])?)([^0-9]*)");
+            Pattern.compile("([^0-9]*?)((?:(?<!\\p{L})[.,])?[0-9](?:[0-9.,'’\\h]*[0-9])?)([^0-9]*)");
 
     private static final Pattern PLAIN = Pattern.compile("-?[0-9]+([.][0-9]+)?");
     private static final Pattern SIGNS = Pattern.compile("[-−+()\\h]|(?<=\\p{L})[.]");
     private static final Pattern SPACES = Pattern.compile("['’\\h]");
 
     /** Groups of three, or of two before the last one, as in India. */
-    private static final Pattern WHOLE =
-            Pattern.compile("[0-9]*|[1-9][0-9]{0,2}([.,][0-9]{2,3})*[.,][0-9]{3}");
+    private static final Pattern WHOLE = Pattern.compile("[0-9]*|[1-9][0-9]{0,2}([.,][0-9]{2,3})*[.,][0-9]{3}");
 
-    private static final Map<String, String> SYMBOLS =
-            Map.ofEntries(
-                    Map.entry("€", "EUR"),
-                    Map.entry("£", "GBP"),
-                    Map.entry("US$", "USD"),
-                    Map.entry("R$", "BRL"),
-                    Map.entry("$", "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP"),
-                    Map.entry("¥", "JPY CNY"),
-                    Map.entry("₹", "INR"),
-                    Map.entry("₩", "KRW"),
-                    Map.entry("FR", "CHF"),
-                    Map.entry("KR", "SEK NOK DKK ISK"),
-                    Map.entry("RS", "INR PKR LKR NPR"),
-                    Map.entry("ZŁ", "PLN"),
-                    Map.entry("KČ", "CZK"));
+    private static final Map<String, String> SYMBOLS = Map.ofEntries(
+            Map.entry("€", "EUR"),
+            Map.entry("£", "GBP"),
+            Map.entry("US$", "USD"),
+            Map.entry("R$", "BRL"),
+            Map.entry("$", "USD CAD AUD NZD SGD HKD TWD MXN ARS CLP COP"),
+            Map.entry("¥", "JPY CNY"),
+            Map.entry("₹", "INR"),
+            Map.entry("₩", "KRW"),
+            Map.entry("FR", "CHF"),
+            Map.entry("KR", "SEK NOK DKK ISK"),
+            Map.entry("RS", "INR PKR LKR NPR"),
+            Map.entry("ZŁ", "PLN"),
+            Map.entry("KČ", "CZK"));
 
     /** Reads a cell; empty if it is no number with at most a sign and a currency. */
     static Optional<SettledAmount> of(String text) {
@@ -57,9 +54,7 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
             return Optional.empty();
         }
         if (PLAIN.matcher(text).matches()) {
-            return Optional.of(
-                    new SettledAmount(
-                            text, text.replace("-", ""), text.startsWith("-"), List.of()));
+            return Optional.of(new SettledAmount(text, text.replace("-", ""), text.startsWith("-"), List.of()));
         }
         Matcher parts = AMOUNT.matcher(text);
         if (!parts.matches()) {
@@ -69,12 +64,11 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
         String symbol = SIGNS.matcher(affix).replaceAll("").toUpperCase(Locale.ROOT);
         String codes = SYMBOLS.getOrDefault(symbol, symbol);
         return codes.matches("([A-Z]{3,12} ?)*")
-                ? Optional.of(
-                        new SettledAmount(
-                                text,
-                                SPACES.matcher(parts.group(2)).replaceAll(""),
-                                affix.matches(".*[-−(].*"),
-                                codes.isEmpty() ? List.of() : List.of(codes.split(" ", -1))))
+                ? Optional.of(new SettledAmount(
+                        text,
+                        SPACES.matcher(parts.group(2)).replaceAll(""),
+                        affix.matches(".*[-−(].*"),
+                        codes.isEmpty() ? List.of() : List.of(codes.split(" ", -1))))
                 : Optional.empty();
     }
 
@@ -104,13 +98,10 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
         int mark = digits.indexOf(decimalMark);
         String whole = mark < 0 ? digits : digits.substring(0, mark);
         String part = mark < 0 ? "" : digits.substring(mark + 1);
-        return part.indexOf('.') < 0 && part.indexOf(',') < 0 && WHOLE.matcher(whole).matches()
-                ? Optional.of(
-                        new BigDecimal(
-                                "0"
-                                        + whole.replace(String.valueOf(other(decimalMark)), "")
-                                        + "."
-                                        + part))
+        return part.indexOf('.') < 0
+                        && part.indexOf(',') < 0
+                        && WHOLE.matcher(whole).matches()
+                ? Optional.of(new BigDecimal("0" + whole.replace(String.valueOf(other(decimalMark)), "") + "." + part))
                 : Optional.empty();
     }
 
@@ -133,34 +124,17 @@ record SettledAmount(String text, String digits, boolean isNegative, List<String
                 : Read.bad(
                         Upload.UNREADABLE,
                         "",
-                        "'"
-                                + text
-                                + "' may have decimals or thousands:"
-                                + " send decimal_mark=point or comma");
+                        "'" + text + "' may have decimals or thousands:" + " send decimal_mark=point or comma");
     }
 
     private Read<Long> units(int scale, char decimalMark) {
         return value(decimalMark)
                 .map(value -> value.movePointRight(scale).stripTrailingZeros())
-                .filter(
-                        units ->
-                                units.scale() <= 0
-                                        && units.compareTo(
-                                                        BigDecimal.valueOf(
-                                                                ShopCommand.AMOUNT_MAX
-                                                                        * Payment.ORDERS_MAX))
-                                                <= 0)
+                .filter(units -> units.scale() <= 0
+                        && units.compareTo(BigDecimal.valueOf(ShopCommand.AMOUNT_MAX * Payment.ORDERS_MAX)) <= 0)
                 .map(units -> Read.good(units.longValueExact()))
-                .orElseGet(
-                        () ->
-                                Read.bad(
-                                        Upload.UNREADABLE,
-                                        "",
-                                        "'"
-                                                + text
-                                                + "' is not an amount with up to "
-                                                + scale
-                                                + " decimals"));
+                .orElseGet(() -> Read.bad(
+                        Upload.UNREADABLE, "", "'" + text + "' is not an amount with up to " + scale + " decimals"));
     }
 
     private int lastMark() {

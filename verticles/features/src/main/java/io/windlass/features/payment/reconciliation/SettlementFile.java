@@ -38,8 +38,7 @@ final class SettlementFile {
 
     /** The decimal mark that the request gives, or else the one that all amounts so far have. */
     Optional<Character> decimalMark() {
-        return options.decimalMark()
-                .or(() -> marks.size() == 1 ? marks.stream().findFirst() : Optional.empty());
+        return options.decimalMark().or(() -> marks.size() == 1 ? marks.stream().findFirst() : Optional.empty());
     }
 
     /**
@@ -58,38 +57,28 @@ final class SettlementFile {
                     ? lines(whole.value(), before)
                     : new Read.Bad<>(((Read.Bad<String>) rows).why());
         } catch (IOException | UncheckedIOException unreadable) {
-            return Read.bad(
-                    Upload.UNREADABLE, "", "the file is not CSV: " + unreadable.getMessage());
+            return Read.bad(Upload.UNREADABLE, "", "the file is not CSV: " + unreadable.getMessage());
         }
     }
 
     private static CsvFile csv(String text) {
-        return new CsvFile(
-                () -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
+        return new CsvFile(() -> new BufferedReader(new StringReader(text)), CsvFile.Quotes.LENIENT);
     }
 
     private Optional<String> findHeading(CsvFile csv) throws IOException {
-        List<Predicate<SettlementHeading>> bestFirst =
-                List.of(
-                        SettlementHeading::isHeading,
-                        SettlementHeading::isPartial,
-                        heading -> heading.cells.size() > 1);
+        List<Predicate<SettlementHeading>> bestFirst = List.of(
+                SettlementHeading::isHeading, SettlementHeading::isPartial, heading -> heading.cells.size() > 1);
         for (Predicate<SettlementHeading> wanted : bestFirst) {
-            header =
-                    csv.header(
-                            row ->
-                                    Optional.of(new SettlementHeading(row.cells(), options))
-                                            .filter(wanted));
+            header = csv.header(row ->
+                    Optional.of(new SettlementHeading(row.cells(), options)).filter(wanted));
             if (header.isPresent()) {
                 return header.get().columns().trouble();
             }
         }
-        return Optional.of(
-                "the file has no heading with a reference and an amount: send it as CSV");
+        return Optional.of("the file has no heading with a reference and an amount: send it as CSV");
     }
 
-    private Read<List<SettlementColumns.Line>> lines(String text, long rowsBefore)
-            throws IOException {
+    private Read<List<SettlementColumns.Line>> lines(String text, long rowsBefore) throws IOException {
         CsvFile.Header<SettlementHeading> found = header.orElseThrow();
         SettlementColumns columns = new SettlementColumns(found.columns(), options);
         List<SettlementColumns.Line> lines = new ArrayList<>();
@@ -99,13 +88,9 @@ final class SettlementFile {
                 if (number <= found.row().number()) {
                     continue;
                 }
-                Read<Optional<SettlementColumns.Line>> line =
-                        hasSwallowedRows(row.get(), found)
-                                ? Read.bad(
-                                        Upload.UNREADABLE,
-                                        "",
-                                        "a quote is not closed, so a cell contains further rows")
-                                : columns.line(row.get(), number);
+                Read<Optional<SettlementColumns.Line>> line = hasSwallowedRows(row.get(), found)
+                        ? Read.bad(Upload.UNREADABLE, "", "a quote is not closed, so a cell contains further rows")
+                        : columns.line(row.get(), number);
                 if (line instanceof Read.Bad<Optional<SettlementColumns.Line>> bad) {
                     return new Read.Bad<>(Upload.unreadable(number, bad.why().detail()));
                 }
@@ -123,17 +108,9 @@ final class SettlementFile {
             if ((cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0)
                     && cell.lines()
                             .skip(1)
-                            .map(
-                                    line ->
-                                            line.split(
-                                                    Pattern.quote(
-                                                            String.valueOf(header.separator())),
-                                                    -1))
-                            .anyMatch(
-                                    cells ->
-                                            cells.length > Math.max(amount, 1)
-                                                    && SettledAmount.of(cells[amount].strip())
-                                                            .isPresent())) {
+                            .map(line -> line.split(Pattern.quote(String.valueOf(header.separator())), -1))
+                            .anyMatch(cells -> cells.length > Math.max(amount, 1)
+                                    && SettledAmount.of(cells[amount].strip()).isPresent())) {
                 return true;
             }
         }
@@ -147,33 +124,20 @@ final class SettlementFile {
         List<SettlementColumns.Line> entries = new ArrayList<>();
         char fileMark = decimalMark().orElse('.');
         for (SettlementColumns.Line line : lines) {
-            BigDecimal value =
-                    line.amount()
-                            .value(line.amount().decimalMark().orElse(fileMark))
-                            .orElse(BigDecimal.ZERO);
+            BigDecimal value = line.amount()
+                    .value(line.amount().decimalMark().orElse(fileMark))
+                    .orElse(BigDecimal.ZERO);
             BigDecimal signed = line.kind() == SettlementItem.Kind.REFUND ? value.negate() : value;
             boolean isEntry = line.verdict() != SettlementColumns.Verdict.SKIPPED;
-            if (isEntry
-                    && line.reference().isEmpty()
-                    && Stream.of(sums).anyMatch(sum -> sum.compareTo(signed) == 0)) {
+            if (isEntry && line.reference().isEmpty() && Stream.of(sums).anyMatch(sum -> sum.compareTo(signed) == 0)) {
                 continue;
             }
-            sums[0] =
-                    line.verdict() == SettlementColumns.Verdict.SUCCEEDED
-                            ? sums[0].add(signed)
-                            : sums[0];
+            sums[0] = line.verdict() == SettlementColumns.Verdict.SUCCEEDED ? sums[0].add(signed) : sums[0];
             sums[1] = sums[1].add(signed);
             if (isEntry) {
-                String reference =
-                        line.reference().isEmpty() ? "row " + line.row() : line.reference();
-                entries.add(
-                        new SettlementColumns.Line(
-                                line.row(),
-                                line.kind(),
-                                reference,
-                                line.amount(),
-                                line.currency(),
-                                line.verdict()));
+                String reference = line.reference().isEmpty() ? "row " + line.row() : line.reference();
+                entries.add(new SettlementColumns.Line(
+                        line.row(), line.kind(), reference, line.amount(), line.currency(), line.verdict()));
             }
         }
         return entries;

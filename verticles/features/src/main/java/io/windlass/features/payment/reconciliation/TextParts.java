@@ -24,12 +24,8 @@ final class TextParts {
         byte[] bytes = Arrays.copyOf(restBytes, restBytes.length + more.length);
         System.arraycopy(more, 0, bytes, restBytes.length, more.length);
         if (charset.isEmpty()) {
-            charset =
-                    Optional.of(
-                            TextEncoding.guess(
-                                    Arrays.copyOf(
-                                            bytes,
-                                            Math.min(bytes.length, TextEncoding.BEGINNING_BYTES))));
+            charset = Optional.of(
+                    TextEncoding.guess(Arrays.copyOf(bytes, Math.min(bytes.length, TextEncoding.BEGINNING_BYTES))));
         }
         int end = isLast ? bytes.length : afterLastBreak(bytes);
         restBytes = Arrays.copyOfRange(bytes, end, bytes.length);

@@ -63,12 +63,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     private boolean isCompared;
     private long missingFromNanos;
 
-    Upload(
-            PageRequest request,
-            UtcDay day,
-            Optional<String> namedPsp,
-            FileOptions options,
-            PaymentSettings settings) {
+    Upload(PageRequest request, UtcDay day, Optional<String> namedPsp, FileOptions options, PaymentSettings settings) {
         this.request = request;
         this.day = day;
         this.namedPsp = namedPsp;
@@ -117,8 +112,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         }
         if (options.decimalMark().flatMap(line.amount()::value).isEmpty()
                 && options.decimalMark().isPresent()) {
-            return Optional.of(
-                    "'" + line.amount().text() + "' does not have the decimal_mark of the request");
+            return Optional.of("'" + line.amount().text() + "' does not have the decimal_mark of the request");
         }
         String code = code(line);
         if (code.isEmpty() || currencies.containsKey(code)) {
@@ -149,13 +143,10 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         int tenant = request.tenant();
         Comparison comparison = begun.orElseThrow();
         String psp = comparison.isStripe() ? STRIPE : SANDBOX;
-        Plan.Step<Payments> store =
-                new Plan.Execute<>(
-                        Home.intent(
-                                tenant,
-                                new BookCommand.Reconcile(
-                                        tenant, day, comparison.counts(), comparison.kept(0), psp)),
-                        Plan.Done::new);
+        Plan.Step<Payments> store = new Plan.Execute<>(
+                Home.intent(
+                        tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)),
+                Plan.Done::new);
         return settings.isUpgraded().getAsBoolean()
                 ? new Plan.Execute<>(
                         Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)),
@@ -166,9 +157,8 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     @Override
     public Finding<Payments> ask(Payments committed, Moment now) {
         if (begun.isEmpty()) {
-            boolean isStripe =
-                    namedPsp.map(STRIPE::equals)
-                            .orElse(committed.shownPsp(request.tenant()).isStripe());
+            boolean isStripe = namedPsp.map(STRIPE::equals)
+                    .orElse(committed.shownPsp(request.tenant()).isStripe());
             begun = Optional.of(new Comparison(request.tenant(), isStripe, day));
         }
         Comparison comparison = begun.get();
@@ -176,14 +166,10 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
             return new Finding.Found<>(compare(committed, comparison));
         }
         if (!comparison.judge(committed, STEP)) {
-            long last =
-                    Math.min(
-                            day.lastNanos(),
-                            committed.oursByTime.end(request.tenant(), missingFromNanos, STEP));
+            long last = Math.min(day.lastNanos(), committed.oursByTime.end(request.tenant(), missingFromNanos, STEP));
             comparison.findMissing(
                     committed,
-                    committed.oursByTime.between(
-                            request.tenant(), missingFromNanos, last, Integer.MAX_VALUE));
+                    committed.oursByTime.between(request.tenant(), missingFromNanos, last, Integer.MAX_VALUE));
             missingFromNanos = last + 1;
             isCompared = last == day.lastNanos();
         }
@@ -207,11 +193,11 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
             if (!meant.isEmpty() && !meant.contains(money.get().code())) {
                 return unreadable(
                         line.row(),
-                        "'" + line.amount().text() + "' is not an amount of " + money.get().code());
+                        "'" + line.amount().text() + "' is not an amount of "
+                                + money.get().code());
             }
             Read<Long> units =
-                    line.amount()
-                            .units(options.isMinor() ? 0 : money.get().scale(), file.decimalMark());
+                    line.amount().units(options.isMinor() ? 0 : money.get().scale(), file.decimalMark());
             if (units instanceof Read.Bad<Long> bad) {
                 return unreadable(line.row(), bad.why().detail());
             }
@@ -230,8 +216,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     }
 
     /** A line without a currency has that of our entry, or the only one that the sellers use. */
-    private Optional<Denomination> money(
-            SettlementColumns.Line line, Payments committed, List<Denomination> used) {
+    private Optional<Denomination> money(SettlementColumns.Line line, Payments committed, List<Denomination> used) {
         if (!code(line).isEmpty()) {
             return Optional.of(currencies.get(code(line)));
         }

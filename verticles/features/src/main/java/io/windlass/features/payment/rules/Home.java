@@ -37,13 +37,8 @@ public final class Home {
     public static Verb.Ask<Payments> asks(Verb.Ask<Payments> ask) {
         return new Verb.Ask<>(
                 ask.result(),
-                request ->
-                        ask.reader().read(request)
-                                        instanceof Read.Good<? extends Verb.Asking<Payments>> good
-                                ? Read.good(
-                                        ask(
-                                                request.tenant(),
-                                                ((Verb.Inquiry<Payments>) good.value()).question()))
-                                : ask.reader().read(request));
+                request -> ask.reader().read(request) instanceof Read.Good<? extends Verb.Asking<Payments>> good
+                        ? Read.good(ask(request.tenant(), ((Verb.Inquiry<Payments>) good.value()).question()))
+                        : ask.reader().read(request));
     }
 }

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 public record ListPayments(
         @Tenant int tenant,
         @Property("Only payments with this status.") Optional<Payment.Status> status,
-        @Property(value = "Only payments of this buyer.", example = "u1") Optional<String> buyer,
+
+        @Property(value = "Only payments of this buyer.", example = "u1")
+        Optional<String> buyer,
+
         Period period,
         @Listing.Limit int limit,
         @Listing.Cursor Optional<String> cursor)
@@ -28,17 +31,19 @@ public record ListPayments(
     /** The times of creation that a list is limited to. */
     public record Period(
             @Property(value = "Only those created on this day, in UTC.", example = "2027-01-01")
-                    Optional<LocalDate> date,
+            Optional<LocalDate> date,
+
             @Property(
-                            name = "from",
-                            value = "Only those created at this time or later.",
-                            example = "2027-01-01T09:00:00.000000000Z")
-                    Optional<Long> fromAtNanos,
+                    name = "from",
+                    value = "Only those created at this time or later.",
+                    example = "2027-01-01T09:00:00.000000000Z")
+            Optional<Long> fromAtNanos,
+
             @Property(
-                            name = "to",
-                            value = "Only those created before this time.",
-                            example = "2027-02-01T09:00:00.000000000Z")
-                    Optional<Long> toAtNanos) {
+                    name = "to",
+                    value = "Only those created before this time.",
+                    example = "2027-02-01T09:00:00.000000000Z")
+            Optional<Long> toAtNanos) {
         /** The range of an index by time. No row has a day that nanoseconds cannot count. */
         public <R> Listing.Range<R> of(GroupIndex<R> index, List<Long> groups) {
             UtcDay none = new UtcDay(-1);
@@ -56,20 +61,30 @@ public record ListPayments(
     /** A page of payments. */
     public record PaymentList(
             @Property("The payments, newest first.") List<ListedPayment> payments,
+
             @Property(value = "The cursor of the next page.", example = "p-1")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** A payment without its orders and attempts. */
     public record ListedPayment(
             Payment.Id id,
             @Property("The status.") Payment.Status status,
-            @Property(value = "The sum of its orders.", example = "30.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The sum of its orders.", example = "30.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "The buyer.", example = "u1") String buyer,
-            @Property(value = "The refunded amount.", example = "0.00") String refunded,
+
+            @Property(value = "The refunded amount.", example = "0.00")
+            String refunded,
+
             @Property(value = "The time of creation.", example = "2027-01-01T09:00:00.000000000Z")
-                    long createdAtNanos,
+            long createdAtNanos,
+
             PaymentView.More more)
             implements RecordDocument {
         static ListedPayment of(Payments state, Payment payment) {

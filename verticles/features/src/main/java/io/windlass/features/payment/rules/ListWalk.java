@@ -69,29 +69,25 @@ public final class ListWalk<R, T> implements Verb.Gathering<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now, Consumer<Part<R, T>> found) {
             Optional<PaymentRejection> missing = listing.missing(committed);
-            Optional<R> after =
-                    last.or(() -> listing.cursor().flatMap(id -> listing.find(committed, id)));
+            Optional<R> after = last.or(() -> listing.cursor().flatMap(id -> listing.find(committed, id)));
             if (missing.isPresent()) {
                 return new Finding.Found<>(Answer.rejected(missing.get()));
             }
             if (after.isEmpty() && listing.cursor().isPresent()) {
                 return new Finding.Found<>(
-                        new Malformed(
-                                FieldType.INVALID_FIELD,
-                                "cursor",
-                                "cursor must be the next_cursor of a page"));
+                        new Malformed(FieldType.INVALID_FIELD, "cursor", "cursor must be the next_cursor of a page"));
             }
             List<R> next = next(listing.range(committed), after);
             committed.archive().requireFetched();
-            List<List<T>> all =
-                    committed.archive().readEach(next, row -> listing.items(committed, row));
+            List<List<T>> all = committed.archive().readEach(next, row -> listing.items(committed, row));
             return Lookup.done(found, new Part<>(next, all, next.size() == count));
         }
 
         private List<R> next(Listing.Range<R> range, Optional<R> after) {
             GroupIndex<R> index = range.index();
-            Comparator<R> newestFirst =
-                    Comparator.comparingLong(index::orderOf).thenComparing(listing::id).reversed();
+            Comparator<R> newestFirst = Comparator.comparingLong(index::orderOf)
+                    .thenComparing(listing::id)
+                    .reversed();
             long bound = Math.min(range.last(), after.map(index::orderOf).orElse(Long.MAX_VALUE));
             List<R> found = new ArrayList<>();
             for (long group : range.groups()) {
@@ -111,10 +107,7 @@ public final class ListWalk<R, T> implements Verb.Gathering<Payments> {
     @Override
     public Optional<Answer> answer() {
 
-        Optional<String> next =
-                isFull ? Optional.of(listing.id(rows.get(rows.size() - 1))) : Optional.empty();
-        return hasMore && !isFull
-                ? Optional.empty()
-                : Optional.of(Answer.done(listing.page(List.copyOf(items), next)));
+        Optional<String> next = isFull ? Optional.of(listing.id(rows.get(rows.size() - 1))) : Optional.empty();
+        return hasMore && !isFull ? Optional.empty() : Optional.of(Answer.done(listing.page(List.copyOf(items), next)));
     }
 }

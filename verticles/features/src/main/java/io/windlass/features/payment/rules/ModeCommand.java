@@ -19,15 +19,13 @@ public sealed interface ModeCommand extends PaymentCommand {
     /** The commands that bring the books of all tenants in line with their providers. */
     static List<ModeCommand> due(Payments committed, Psp ofNode) {
         List<ModeCommand> due = new ArrayList<>();
-        for (int tenant :
-                committed.sellersByCurrency.distinct().stream()
-                        .map(seller -> seller.id().tenant())
-                        .distinct()
-                        .toList()) {
+        for (int tenant : committed.sellersByCurrency.distinct().stream()
+                .map(seller -> seller.id().tenant())
+                .distinct()
+                .toList()) {
             Psp psp = committed.stripe.psp(tenant, ofNode);
             // Money that format 2 took at Stripe must not pass for that of the sandbox.
-            Psp wanted =
-                    !psp.isStripe() && committed.stripe.hasSessions(tenant) ? Psp.STRIPE_TEST : psp;
+            Psp wanted = !psp.isStripe() && committed.stripe.hasSessions(tenant) ? Psp.STRIPE_TEST : psp;
             if (wanted.isStripe() && committed.books.lacks(tenant, wanted)) {
                 due.add(new OpenBooks(tenant, wanted));
             }
@@ -64,8 +62,7 @@ public sealed interface ModeCommand extends PaymentCommand {
 
     /** Sets a tenant's own account at Stripe. */
     @Message(value = 0x0721, format = 3)
-    record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret)
-            implements ModeCommand {
+    record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret) implements ModeCommand {
 
         @Override
         public boolean isOpening() {
@@ -85,12 +82,7 @@ public sealed interface ModeCommand extends PaymentCommand {
                     .accounts
                     .find(account.tenant())
                     .filter(before -> keepsWebhookSecret)
-                    .map(
-                            before ->
-                                    new StripeAccount(
-                                            account.tenant(),
-                                            account.key(),
-                                            before.webhookSecret()))
+                    .map(before -> new StripeAccount(account.tenant(), account.key(), before.webhookSecret()))
                     .orElse(account);
         }
     }

@@ -47,8 +47,7 @@ public sealed interface ModeEvent extends PaymentEvent {
 
     /** A tenant has its own account at Stripe. */
     @Message(value = 0x07A6, format = 3)
-    record StripeAccountPut(ModeCommand.PutStripeAccount cause, boolean isNew)
-            implements ModeEvent {
+    record StripeAccountPut(ModeCommand.PutStripeAccount cause, boolean isNew) implements ModeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             StripeAccount account = cause.merged(state);

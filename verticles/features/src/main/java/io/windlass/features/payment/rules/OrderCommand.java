@@ -54,12 +54,11 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
             return new ShopCommand.OpenPayment(
                     order.id().payment(),
                     new Payment.Buyer(order.payer().buyer(), order.payer().returnUrl()),
-                    List.of(
-                            new Order.Wanted(
-                                    order.id().paymentId(),
-                                    order.payee().sellerId(),
-                                    order.money().format(order.amount()),
-                                    order.money().code())),
+                    List.of(new Order.Wanted(
+                            order.id().paymentId(),
+                            order.payee().sellerId(),
+                            order.money().format(order.amount()),
+                            order.money().code())),
                     order.ticket().token(),
                     order.ticket().secret(),
                     order.ticket().isStripe());
@@ -78,12 +77,7 @@ public sealed interface OrderCommand extends PaymentCommand, ChannelCommand<Paym
 
     /** Ends a payment that the same feature has ordered. */
     @Message(value = 0x0715, format = 2)
-    record EndPayment(
-            Arrival arrival,
-            PaymentOrder.Back back,
-            PaymentOrder.Id id,
-            String refundId,
-            long amount)
+    record EndPayment(Arrival arrival, PaymentOrder.Back back, PaymentOrder.Id id, String refundId, long amount)
             implements OrderCommand {
         @Override
         public Outcome<Payments> decideNext(Payments state, Moment moment) {

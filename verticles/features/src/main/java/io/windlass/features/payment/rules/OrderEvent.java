@@ -27,12 +27,9 @@ public sealed interface OrderEvent extends PaymentEvent {
             PaymentOrder.Back back = cause.order().back();
             int from = cause.arrival().from();
             if (refusal == 0) {
-                state.orderers.put(
-                        new Orderer(
-                                cause.order().id().payment(), from, back.answer(), back.subject()));
+                state.orderers.put(new Orderer(cause.order().id().payment(), from, back.answer(), back.subject()));
             }
-            new PaymentOutcome(
-                            back.subject(), refusal == 0 ? News.OPENED : News.REFUSED, refusal, 0)
+            new PaymentOutcome(back.subject(), refusal == 0 ? News.OPENED : News.REFUSED, refusal, 0)
                     .send(state.channels(), moment, from, back.answer());
         }
     }
@@ -49,7 +46,11 @@ public sealed interface OrderEvent extends PaymentEvent {
             state.channels().receive(cause.arrival());
             cause.payment(state).ifPresent(payment -> end(state, payment, moment));
             new PaymentOutcome(cause.back().subject(), News.GIVEN_BACK, 0, given)
-                    .send(state.channels(), moment, cause.arrival().from(), cause.back().answer());
+                    .send(
+                            state.channels(),
+                            moment,
+                            cause.arrival().from(),
+                            cause.back().answer());
         }
 
         private void end(Payments state, Payment payment, Moment moment) {
@@ -57,8 +58,7 @@ public sealed interface OrderEvent extends PaymentEvent {
             if (given > 0) {
                 Order order = payment.orders().get(0);
                 Refund.Id id = income.freeId(cause.refundId());
-                income.refund(
-                        order, new Refund(id, payment.id().paymentId(), order.orderId(), given));
+                income.refund(order, new Refund(id, payment.id().paymentId(), order.orderId(), given));
             } else if (payment.isOpen()) {
                 state.cancel(payment, moment);
             }
@@ -71,14 +71,10 @@ public sealed interface OrderEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.channels().receive(cause.arrival());
-            cause.id()
-                    .orderedBy(cause.arrival(), state)
-                    .filter(Payment::isOpen)
-                    .ifPresent(
-                            payment -> {
-                                state.cancel(payment, moment);
-                                state.tell(payment.id(), News.ENDED, moment);
-                            });
+            cause.id().orderedBy(cause.arrival(), state).filter(Payment::isOpen).ifPresent(payment -> {
+                state.cancel(payment, moment);
+                state.tell(payment.id(), News.ENDED, moment);
+            });
         }
     }
 
@@ -90,11 +86,10 @@ public sealed interface OrderEvent extends PaymentEvent {
             state.channels().receive(cause.arrival());
             cause.id()
                     .orderedBy(cause.arrival(), state)
-                    .filter(payment -> payment.isPaid() && !payment.orders().get(0).isDelivered())
-                    .ifPresent(
-                            payment ->
-                                    new Income(state, payment, moment)
-                                            .deliver(payment.orders().get(0)));
+                    .filter(payment ->
+                            payment.isPaid() && !payment.orders().get(0).isDelivered())
+                    .ifPresent(payment -> new Income(state, payment, moment)
+                            .deliver(payment.orders().get(0)));
         }
     }
 }

@@ -24,13 +24,7 @@ import java.util.Optional;
  * @param ticket of the buyer's page, see {@link PaymentSettings#ticket}
  */
 public record PaymentOrder(
-        Back back,
-        Id id,
-        Payer payer,
-        Payee payee,
-        long amount,
-        Denomination money,
-        PaymentSettings.Ticket ticket) {
+        Back back, Id id, Payer payer, Payee payee, long amount, Denomination money, PaymentSettings.Ticket ticket) {
 
     /** An id in the partition where the payments of its tenant live. */
     public static final String HOME = Ledger.PREFIX;
@@ -71,10 +65,8 @@ public record PaymentOrder(
      */
     public static Optional<Unavailable> refusal(Channels channels, int partition) {
         return channels.isFull(ChannelAddress.of(partition, Payments.SYSTEM))
-                ? Optional.of(
-                        new Unavailable(
-                                Unavailable.Reason.OVERLOADED,
-                                "payments are behind: send the same request again later"))
+                ? Optional.of(new Unavailable(
+                        Unavailable.Reason.OVERLOADED, "payments are behind: send the same request again later"))
                 : Optional.empty();
     }
 
@@ -94,13 +86,7 @@ public record PaymentOrder(
      * @param amount the minor units to refund if the payment is paid
      */
     public static void end(
-            Channels channels,
-            Moment moment,
-            int partition,
-            Back back,
-            Id id,
-            String refundId,
-            long amount) {
+            Channels channels, Moment moment, int partition, Back back, Id id, String refundId, long amount) {
         channels.send(
                 moment,
                 ChannelAddress.of(partition, Payments.SYSTEM),

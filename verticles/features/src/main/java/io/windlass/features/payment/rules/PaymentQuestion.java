@@ -22,10 +22,7 @@ public sealed interface PaymentQuestion extends Question<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             return Finding.found(
-                    committed
-                            .payments
-                            .find(id)
-                            .map(payment -> committed.shown(payment, now.position())),
+                    committed.payments.find(id).map(payment -> committed.shown(payment, now.position())),
                     PaymentRejection.PAYMENT_NOT_FOUND);
         }
     }
@@ -46,12 +43,8 @@ public sealed interface PaymentQuestion extends Question<Payments> {
                     committed
                             .sellers
                             .find(id)
-                            .map(
-                                    seller ->
-                                            seller.balance(
-                                                    committed.books,
-                                                    committed.shownPsp(id.tenant()),
-                                                    now.position())),
+                            .map(seller ->
+                                    seller.balance(committed.books, committed.shownPsp(id.tenant()), now.position())),
                     PaymentRejection.SELLER_NOT_FOUND);
         }
     }
@@ -71,13 +64,8 @@ public sealed interface PaymentQuestion extends Question<Payments> {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             Optional<Payment> payment =
-                    committed
-                            .pages
-                            .find(token)
-                            .flatMap(page -> committed.payments.find(page.payment()));
-            return Finding.found(
-                    payment.map(found -> committed.view(found, now)),
-                    PaymentRejection.CHECKOUT_NOT_FOUND);
+                    committed.pages.find(token).flatMap(page -> committed.payments.find(page.payment()));
+            return Finding.found(payment.map(found -> committed.view(found, now)), PaymentRejection.CHECKOUT_NOT_FOUND);
         }
     }
 
@@ -113,14 +101,12 @@ public sealed interface PaymentQuestion extends Question<Payments> {
     record ShowRiskRules(@Tenant int tenant) implements PaymentQuestion {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
-            return new Finding.Found<>(
-                    Answer.done(
-                            committed
-                                    .risks
-                                    .rules
-                                    .find(tenant)
-                                    .orElse(RiskRules.none(tenant))
-                                    .masked()));
+            return new Finding.Found<>(Answer.done(committed
+                    .risks
+                    .rules
+                    .find(tenant)
+                    .orElse(RiskRules.none(tenant))
+                    .masked()));
         }
     }
 }

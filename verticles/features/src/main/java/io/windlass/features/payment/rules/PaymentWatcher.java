@@ -29,10 +29,14 @@ public final class PaymentWatcher implements Watcher<Payments> {
 
     /** The message to a client. */
     record News(
-            @Property(value = "Always payment.", example = "payment") String op,
+            @Property(value = "Always payment.", example = "payment")
+            String op,
+
             Payment.Id id,
             @Property("The status.") Payment.Status status,
-            @Property(value = "The refunded amount.", example = "0.00") String refunded)
+
+            @Property(value = "The refunded amount.", example = "0.00")
+            String refunded)
             implements RecordDocument {}
 
     public static Endpoint<Payments> endpoint(String path) {
@@ -47,13 +51,13 @@ public final class PaymentWatcher implements Watcher<Payments> {
                 Optional.empty(),
                 new Verb.Watch<>(
                         List.of(RecordEndpoint.result(News.class)),
-                        request -> Read.good(watching(request, form.read(request).id()))));
+                        request ->
+                                Read.good(watching(request, form.read(request).id()))));
     }
 
     private static Verb.Watching<Payments> watching(Request request, Payment.Id id) {
         return new Verb.Watching<>(
-                Home.ask(request.tenant(), new PaymentQuestion.ShowPayment(id)),
-                new PaymentWatcher(id));
+                Home.ask(request.tenant(), new PaymentQuestion.ShowPayment(id)), new PaymentWatcher(id));
     }
 
     @Override

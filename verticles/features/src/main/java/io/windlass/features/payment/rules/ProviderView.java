@@ -12,16 +12,18 @@ import java.util.Optional;
 /** The provider of a tenant as clients see it; never a secret. */
 public record ProviderView(
         Psp.Shown psp,
-        @Property("Whether the account at Stripe is the tenant's own.") boolean ownAccount,
-        @Property(
-                        value = "The address for Stripe's webhooks.",
-                        example = "https://pay.example/v1/psp/stripe/webhooks")
-                Optional<String> webhookUrl,
-        @Property("Whether the node has the secret that signs them.") boolean hasWebhookSecret,
-        @Property(
-                        value = "The reason why the balance transactions cannot be read.",
-                        example = "status 403")
-                Optional<String> lastResult)
+
+        @Property("Whether the account at Stripe is the tenant's own.")
+        boolean ownAccount,
+
+        @Property(value = "The address for Stripe's webhooks.", example = "https://pay.example/v1/psp/stripe/webhooks")
+        Optional<String> webhookUrl,
+
+        @Property("Whether the node has the secret that signs them.")
+        boolean hasWebhookSecret,
+
+        @Property(value = "The reason why the balance transactions cannot be read.", example = "status 403")
+        Optional<String> lastResult)
         implements RecordDocument {
     /** The path of Stripe's webhooks; that for a tenant's own account ends with its number. */
     public static final String WEBHOOKS = "/v1/psp/stripe/webhooks";

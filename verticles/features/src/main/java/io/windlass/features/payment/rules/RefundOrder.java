@@ -21,9 +21,15 @@ import java.util.Optional;
 @Message(value = 0x0707, format = 2)
 public record RefundOrder(
         Refund.Id id,
-        @Property(value = "The payment.", example = "p-1", code = "invalid-id") String paymentId,
-        @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
-        @Property(value = "The amount.", example = "10.00", type = AmountType.class) String amount)
+
+        @Property(value = "The payment.", example = "p-1", code = "invalid-id")
+        String paymentId,
+
+        @Property(value = "The order.", example = "o-1", code = "invalid-id")
+        String orderId,
+
+        @Property(value = "The amount.", example = "10.00", type = AmountType.class)
+        String amount)
         implements PaymentCommand {
     @Override
     public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -44,23 +50,13 @@ public record RefundOrder(
         Optional<Refund> before = state.refunds.find(id);
         if (before.isPresent()) {
             Refund first = before.get();
-            return refund.equals(
-                            new Refund(
-                                    id,
-                                    first.paymentId(),
-                                    first.orderIn(payment.get()),
-                                    first.amount()))
+            return refund.equals(new Refund(id, first.paymentId(), first.orderIn(payment.get()), first.amount()))
                     ? repeated(state, refund)
                     : Outcome.refused(PaymentRejection.REFUND_EXISTS_DIFFERENT);
         }
-        return refusal(
-                        state.books.standing(payment.get()),
-                        payment.get(),
-                        order.get(),
-                        refund.amount())
+        return refusal(state.books.standing(payment.get()), payment.get(), order.get(), refund.amount())
                 .map(Outcome::<Payments>refused)
-                .orElseGet(
-                        () -> Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount())));
+                .orElseGet(() -> Outcome.logged(new ShopEvent.OrderRefunded(this, refund.amount())));
     }
 
     /** A payment that is not paid may still hold a late charge whose refund has failed. */
@@ -75,9 +71,7 @@ public record RefundOrder(
         }
         long disputed = standing.share(payment.orders().indexOf(order)).claims().disputed();
         return Optional.of(
-                units <= left + disputed
-                        ? PaymentRejection.PAYMENT_DISPUTED
-                        : PaymentRejection.REFUND_TOO_LARGE);
+                units <= left + disputed ? PaymentRejection.PAYMENT_DISPUTED : PaymentRejection.REFUND_TOO_LARGE);
     }
 
     /** Answers a repeated refund, and asks Stripe again if it was given up. */

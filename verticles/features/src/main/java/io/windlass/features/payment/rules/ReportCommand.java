@@ -31,22 +31,15 @@ public sealed interface ReportCommand extends PaymentCommand {
             boolean wakes)
             implements ReportCommand {
         /** The command for one report. */
-        public static NoteReports of(
-                StripeFeed.Id feed, Payment.Id payment, ProviderReport report) {
+        public static NoteReports of(StripeFeed.Id feed, Payment.Id payment, ProviderReport report) {
             return new NoteReports(feed, payment.paymentId(), List.of(report), List.of(), false);
         }
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isNews =
-                    payment(state)
-                            .filter(
-                                    payment ->
-                                            reports.stream()
-                                                    .anyMatch(
-                                                            report ->
-                                                                    report.isNews(state, payment)))
-                            .isPresent();
+            boolean isNews = payment(state)
+                    .filter(payment -> reports.stream().anyMatch(report -> report.isNews(state, payment)))
+                    .isPresent();
             return isNews || (wakes && state.stripe.feeds.contains(feed))
                     ? Outcome.logged(new ReportEvent.ReportsNoted(this))
                     : PaymentCommand.nothing();
@@ -56,10 +49,8 @@ public sealed interface ReportCommand extends PaymentCommand {
         Optional<Payment> payment(Payments state) {
             return state.payments
                     .find(new Payment.Id(feed.tenant(), paymentId))
-                    .filter(
-                            payment ->
-                                    state.books.isOpen(feed.tenant())
-                                            && state.books.standing(payment).psp() == feed.psp());
+                    .filter(payment -> state.books.isOpen(feed.tenant())
+                            && state.books.standing(payment).psp() == feed.psp());
         }
     }
 
@@ -88,21 +79,17 @@ public sealed interface ReportCommand extends PaymentCommand {
                 return PaymentCommand.nothing();
             }
             // Rounds overlap, and the log need not keep an entry more than once.
-            List<BalanceEntry> unbooked =
-                    entries.stream()
-                            .filter(entry -> !state.stripe.isBooked(id, entry.entryId()))
-                            .toList();
-            return Outcome.logged(
-                    new ReportEvent.FeedPageNoted(
-                            new NoteFeedPage(
-                                    id, attempt, reading, unbooked, isOwner, pollSeconds)));
+            List<BalanceEntry> unbooked = entries.stream()
+                    .filter(entry -> !state.stripe.isBooked(id, entry.entryId()))
+                    .toList();
+            return Outcome.logged(new ReportEvent.FeedPageNoted(
+                    new NoteFeedPage(id, attempt, reading, unbooked, isOwner, pollSeconds)));
         }
     }
 
     /** Records a look-up of an open dispute. Sent by the node. */
     @Message(value = 0x0727, format = 3)
-    record NoteDisputeLookUp(Dispute.Id id, int attempt, Optional<ProviderReport> report)
-            implements ReportCommand {
+    record NoteDisputeLookUp(Dispute.Id id, int attempt, Optional<ProviderReport> report) implements ReportCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.disputes
@@ -116,8 +103,7 @@ public sealed interface ReportCommand extends PaymentCommand {
 
     /** Records whether the charge that paid is the one that Stripe reported as failed. */
     @Message(value = 0x0728, format = 3)
-    record NoteChargeLookUp(Payment.Id id, int attempt, boolean isAnswered, boolean isFailed)
-            implements ReportCommand {
+    record NoteChargeLookUp(Payment.Id id, int attempt, boolean isAnswered, boolean isFailed) implements ReportCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.sessions

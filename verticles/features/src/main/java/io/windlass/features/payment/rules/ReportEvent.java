@@ -21,18 +21,10 @@ public sealed interface ReportEvent extends PaymentEvent {
 
         @Override
         public void evolve(Payments state, Moment moment) {
-            cause.payment(state)
-                    .ifPresent(
-                            payment -> {
-                                cause.reports()
-                                        .forEach(
-                                                report -> report.take(state, payment.id(), moment));
-                                cause.entries()
-                                        .forEach(
-                                                new BalanceEntries(
-                                                                state, cause.feed(), false, moment)
-                                                        ::book);
-                            });
+            cause.payment(state).ifPresent(payment -> {
+                cause.reports().forEach(report -> report.take(state, payment.id(), moment));
+                cause.entries().forEach(new BalanceEntries(state, cause.feed(), false, moment)::book);
+            });
             if (cause.wakes()) {
                 state.stripe.wake(cause.feed(), WAKE_NANOS, moment);
             }
@@ -66,14 +58,12 @@ public sealed interface ReportEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             StripeSession session = state.sessions.find(cause.id()).orElseThrow();
-            Retry next =
-                    cause.isAnswered()
-                            ? session.retry().done()
-                            : session.retry().again(moment.timeNanos(), StripeRequest.PLAN);
+            Retry next = cause.isAnswered()
+                    ? session.retry().done()
+                    : session.retry().again(moment.timeNanos(), StripeRequest.PLAN);
             state.sessions.put(session.with(session.step(), next));
             if (cause.isFailed()) {
-                ProviderReport.ofCharge(
-                                ProviderReport.Kind.CHARGE_FAILED, "", "as Stripe says when asked")
+                ProviderReport.ofCharge(ProviderReport.Kind.CHARGE_FAILED, "", "as Stripe says when asked")
                         .take(state, cause.id(), moment);
             } else if (next.isOver()) {
                 new Claiming(state, cause.id(), moment).doubt("");

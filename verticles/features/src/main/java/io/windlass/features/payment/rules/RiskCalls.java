@@ -22,10 +22,8 @@ public record RiskCalls(RiskReview review) {
     }
 
     private Effect<Payments> effect(Payments committed) {
-        String body =
-                JsonText.of(
-                        ListPayments.ListedPayment.of(
-                                committed, committed.payments.find(review.id()).orElseThrow()));
+        String body = JsonText.of(ListPayments.ListedPayment.of(
+                committed, committed.payments.find(review.id()).orElseThrow()));
         return new Effect<>(
                 "review " + review.id() + "/" + review.retry().attempts(),
                 new HttpCall(
@@ -50,18 +48,13 @@ public record RiskCalls(RiskReview review) {
         return switch (result.members().text("decision").orElse("")) {
             case "approve" -> note(RiskReview.Decision.APPROVE, "approved");
             case "reject" ->
-                    note(
-                            RiskReview.Decision.REJECT,
-                            result.members().text("reason").orElse("rejected"));
+                note(RiskReview.Decision.REJECT, result.members().text("reason").orElse("rejected"));
             default -> note(RiskReview.Decision.NONE, "no decision");
         };
     }
 
     private RiskCommand.NoteReview note(RiskReview.Decision decision, String reason) {
         return new RiskCommand.NoteReview(
-                review.id(),
-                review.retry().attempts(),
-                decision,
-                Payment.Attempt.shortened("risk service: " + reason));
+                review.id(), review.retry().attempts(), decision, Payment.Attempt.shortened("risk service: " + reason));
     }
 }

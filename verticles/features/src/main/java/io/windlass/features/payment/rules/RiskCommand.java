@@ -25,8 +25,11 @@ public sealed interface RiskCommand extends PaymentCommand {
         @Override
         public Optional<Document> edited(Payments state) {
             int tenant = rules.tenant();
-            return Optional.of(
-                    state.risks.rules.find(tenant).orElse(RiskRules.none(tenant)).masked());
+            return Optional.of(state.risks
+                    .rules
+                    .find(tenant)
+                    .orElse(RiskRules.none(tenant))
+                    .masked());
         }
 
         @Override
@@ -39,16 +42,14 @@ public sealed interface RiskCommand extends PaymentCommand {
             for (int i = 0; i < rules.amountLimits().size(); i++) {
                 RiskRules.AmountLimit limit = rules.amountLimits().get(i);
                 String field = "amount_limits/" + i;
-                Read<Long> units =
-                        Denomination.of(request, field + "/currency", limit.currency())
-                                .then(money -> money.units(field + "/amount", limit.amount()));
+                Read<Long> units = Denomination.of(request, field + "/currency", limit.currency())
+                        .then(money -> money.units(field + "/amount", limit.amount()));
                 if (units instanceof Read.Bad<Long> bad) {
                     return new Read.Bad<>(bad.why());
                 }
             }
             return rules.serviceUrl().filter(Urls::hasMask).isPresent()
-                    ? Read.bad(
-                            FieldType.INVALID_FIELD, "service_url", Urls.maskRefusal("service_url"))
+                    ? Read.bad(FieldType.INVALID_FIELD, "service_url", Urls.maskRefusal("service_url"))
                     : Read.good(new PutRiskRules(rules));
         }
 
@@ -63,19 +64,15 @@ public sealed interface RiskCommand extends PaymentCommand {
 
     /** Records an answer of the risk service. Sent by the node. */
     @Message(value = 0x0717, format = 2)
-    record NoteReview(Payment.Id id, int attempt, RiskReview.Decision decision, String result)
-            implements RiskCommand {
+    record NoteReview(Payment.Id id, int attempt, RiskReview.Decision decision, String result) implements RiskCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isAwaited =
-                    state.risks
-                            .reviews
-                            .find(id)
-                            .filter(review -> review.retry().attempts() == attempt)
-                            .isPresent();
-            return isAwaited
-                    ? Outcome.logged(new RiskEvent.ReviewNoted(this))
-                    : PaymentCommand.nothing();
+            boolean isAwaited = state.risks
+                    .reviews
+                    .find(id)
+                    .filter(review -> review.retry().attempts() == attempt)
+                    .isPresent();
+            return isAwaited ? Outcome.logged(new RiskEvent.ReviewNoted(this)) : PaymentCommand.nothing();
         }
     }
 
@@ -86,8 +83,7 @@ public sealed interface RiskCommand extends PaymentCommand {
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Outcome<Payments> plain = failure.decide(state, moment);
             return plain instanceof Outcome.Logged<Payments>
-                    ? Outcome.preferring(
-                            new RiskEvent.ReviewDeferred(this), new RiskEvent.ReviewNoted(failure))
+                    ? Outcome.preferring(new RiskEvent.ReviewDeferred(this), new RiskEvent.ReviewNoted(failure))
                     : plain;
         }
     }

@@ -40,10 +40,9 @@ public sealed interface RiskEvent extends PaymentEvent {
         private void evolve(Payments state, Moment moment, long pauseNanos) {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
             RiskReview review = state.risks.reviews.find(cause.id()).orElseThrow();
-            Retry next =
-                    review.retry()
-                            .again(moment.timeNanos(), RiskReview.PLAN)
-                            .notBefore(moment.timeNanos() + pauseNanos);
+            Retry next = review.retry()
+                    .again(moment.timeNanos(), RiskReview.PLAN)
+                    .notBefore(moment.timeNanos() + pauseNanos);
             boolean isOver = next.nextNanos() - next.firstNanos() > RiskReview.PLAN.totalNanos();
             if (cause.decision() == RiskReview.Decision.APPROVE) {
                 state.risks.endReview(cause.id());
@@ -59,8 +58,7 @@ public sealed interface RiskEvent extends PaymentEvent {
 
         private Payment noted(Payment payment, Moment moment, long retryAtNanos) {
             return payment.with(
-                    payment.status(),
-                    new Payment.Attempt(moment.timeNanos(), cause.result(), retryAtNanos));
+                    payment.status(), new Payment.Attempt(moment.timeNanos(), cause.result(), retryAtNanos));
         }
     }
 
@@ -70,7 +68,10 @@ public sealed interface RiskEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             new ReviewNoted(cause.failure())
-                    .evolve(state, moment, Duration.ofSeconds(cause.pauseSeconds()).toNanos());
+                    .evolve(
+                            state,
+                            moment,
+                            Duration.ofSeconds(cause.pauseSeconds()).toNanos());
         }
     }
 }

@@ -26,8 +26,11 @@ public sealed interface SellerCommand extends PaymentCommand {
     /** Adds or changes a seller. */
     @Message(value = 0x0701, version = 2, format = 2)
     record PutSeller(
-            Seller.Id id, String name, Denomination money, int fee, @Since(2) String stripeAccount)
-            implements SellerCommand, Edit<Payments> {
+            Seller.Id id,
+            String name,
+            Denomination money,
+            int fee,
+            @Since(2) String stripeAccount) implements SellerCommand, Edit<Payments> {
         @Override
         public Optional<Document> edited(Payments state) {
             return Seller.find(state, id);
@@ -74,14 +77,12 @@ public sealed interface SellerCommand extends PaymentCommand {
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            int fee =
-                    state.sellers
-                            .find(put.id)
-                            .filter(known -> keepsFee)
-                            .map(Seller::fee)
-                            .orElse(put.fee);
-            String account =
-                    keepsAccount ? StripeTransfer.destination(state, put.id) : put.stripeAccount;
+            int fee = state.sellers
+                    .find(put.id)
+                    .filter(known -> keepsFee)
+                    .map(Seller::fee)
+                    .orElse(put.fee);
+            String account = keepsAccount ? StripeTransfer.destination(state, put.id) : put.stripeAccount;
             return new PutSeller(put.id, put.name, put.money, fee, account).decide(state, moment);
         }
     }
@@ -116,11 +117,9 @@ public sealed interface SellerCommand extends PaymentCommand {
     @Message(value = 0x0724, format = 3)
     record RequestPayout(Payout.Id id, String sellerId, String amount, Psp ofNode, boolean isManual)
             implements SellerCommand {
-        private static final Unavailable SORTING =
-                new Unavailable(
-                        Unavailable.Reason.STARTING,
-                        "the money of another provider or mode is being set apart:"
-                                + " send the same request again");
+        private static final Unavailable SORTING = new Unavailable(
+                Unavailable.Reason.STARTING,
+                "the money of another provider or mode is being set apart:" + " send the same request again");
 
         @Override
         public boolean isOpening() {
@@ -142,19 +141,20 @@ public sealed interface SellerCommand extends PaymentCommand {
             if (psp == Psp.NONE) {
                 return Outcome.refused(PaymentRejection.NO_PROVIDER);
             }
-            if ((psp.isStripe() && state.books.lacks(id.tenant(), psp))
-                    || !state.books.isSorted(id.tenant())) {
+            if ((psp.isStripe() && state.books.lacks(id.tenant(), psp)) || !state.books.isSorted(id.tenant())) {
                 return Outcome.answered(SORTING);
             }
-            Outcome<Payments> outcome =
-                    payOut.decide(state, Optional.of(state.books.at(seller.get(), psp)));
+            Outcome<Payments> outcome = payOut.decide(state, Optional.of(state.books.at(seller.get(), psp)));
             if (!(outcome instanceof Outcome.Logged<Payments> begun)) {
                 return outcome;
             }
-            return isTransfer && StripeTransfer.destination(state, seller.get().id()).isEmpty()
+            return isTransfer
+                            && StripeTransfer.destination(state, seller.get().id())
+                                    .isEmpty()
                     ? Outcome.refused(PaymentRejection.SELLER_HAS_NO_ACCOUNT)
-                    : new Outcome.Logged<>(
-                            List.of(new SellerEvent.PayoutRequested(this), begun.events().get(0)));
+                    : new Outcome.Logged<>(List.of(
+                            new SellerEvent.PayoutRequested(this),
+                            begun.events().get(0)));
         }
 
         Psp psp(Payments state) {
@@ -164,8 +164,11 @@ public sealed interface SellerCommand extends PaymentCommand {
 
     /** Pays money out to a seller, in a cluster that does not write format 3 yet. */
     @Message(value = 0x0709, version = 2, format = 2)
-    record PayOut(Payout.Id id, String sellerId, String amount, @Since(2) boolean isStripe)
-            implements SellerCommand {
+    record PayOut(
+            Payout.Id id,
+            String sellerId,
+            String amount,
+            @Since(2) boolean isStripe) implements SellerCommand {
 
         @Override
         public boolean isOpening() {
@@ -228,7 +231,9 @@ public sealed interface SellerCommand extends PaymentCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Retry> retry = state.postings.find(id).map(PendingTransfer::retry);
-            return retry.isPresent() && retry.get().attempts() == attempt && !retry.get().isOver()
+            return retry.isPresent()
+                            && retry.get().attempts() == attempt
+                            && !retry.get().isOver()
                     ? Outcome.logged(new SellerEvent.PostedAgain(this))
                     : PaymentCommand.nothing();
         }

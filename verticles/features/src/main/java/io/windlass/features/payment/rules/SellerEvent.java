@@ -24,8 +24,7 @@ public sealed interface SellerEvent extends PaymentEvent {
      * @param isNew whether the event creates it
      */
     @Message(value = 0x0781, version = 2, format = 2)
-    record SellerPut(SellerCommand.PutSeller cause, boolean isNew)
-            implements SellerEvent, DeferringEvent<Payments> {
+    record SellerPut(SellerCommand.PutSeller cause, boolean isNew) implements SellerEvent, DeferringEvent<Payments> {
         @Override
         public BooleanSupplier awaited(Payments committed, Moment moment) {
             return AccountOrder.opened(committed.channels(), moment.partition());
@@ -34,26 +33,21 @@ public sealed interface SellerEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             if (!cause.stripeAccount().equals(StripeTransfer.destination(state, cause.id()))) {
-                state.destinations.put(
-                        new StripeTransfer.Destination(cause.id(), cause.stripeAccount()));
+                state.destinations.put(new StripeTransfer.Destination(cause.id(), cause.stripeAccount()));
             }
             Seller seller = cause.seller();
             if (isNew) {
-                state.ledger.open(
-                        seller.id().tenant(), Ledger.accounts(seller), seller.money(), moment);
+                state.ledger.open(seller.id().tenant(), Ledger.accounts(seller), seller.money(), moment);
                 state.sellers.put(seller);
             } else {
                 Seller before = state.sellers.find(cause.id()).orElseThrow();
-                state.sellers.put(
-                        seller.plus(before.pending(), before.payable(), before.paidOut()));
+                state.sellers.put(seller.plus(before.pending(), before.payable(), before.paidOut()));
             }
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            Seller.Shown shown =
-                    cause.seller()
-                            .shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
+            Seller.Shown shown = cause.seller().shown(cause.stripeAccount(), state.closedSellers.contains(cause.id()));
             return isNew ? Answer.created(shown) : Answer.done(shown);
         }
     }
@@ -72,13 +66,10 @@ public sealed interface SellerEvent extends PaymentEvent {
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.done(
-                    state.sellers
-                            .find(cause.id())
-                            .orElseThrow()
-                            .shown(
-                                    StripeTransfer.destination(state, cause.id()),
-                                    cause.isClosed()));
+            return Answer.done(state.sellers
+                    .find(cause.id())
+                    .orElseThrow()
+                    .shown(StripeTransfer.destination(state, cause.id()), cause.isClosed()));
         }
     }
 
@@ -147,8 +138,7 @@ public sealed interface SellerEvent extends PaymentEvent {
         public void evolve(Payments state, Moment moment) {
             PendingTransfer posting = state.postings.find(cause.id()).orElseThrow();
             Retry waiting =
-                    new Retry(
-                            posting.retry().attempts(), posting.retry().firstNanos(), Retry.NEVER);
+                    new Retry(posting.retry().attempts(), posting.retry().firstNanos(), Retry.NEVER);
             state.ledger.send(posting.with(waiting), moment);
         }
     }

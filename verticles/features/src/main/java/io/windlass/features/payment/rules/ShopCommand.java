@@ -36,14 +36,11 @@ public sealed interface ShopCommand extends PaymentCommand {
     /** Reads a positive amount in the seller's currency. */
     static Read<Long> amount(Seller seller, String field, String text) {
         Read<Long> read = seller.money().units(field, text);
-        if (read instanceof Read.Good<Long> units
-                && (units.value() == 0 || units.value() > AMOUNT_MAX)) {
+        if (read instanceof Read.Good<Long> units && (units.value() == 0 || units.value() > AMOUNT_MAX)) {
             return Read.bad(
                     FieldType.INVALID_FIELD,
                     field,
-                    field
-                            + " must be more than 0 and at most "
-                            + seller.money().format(AMOUNT_MAX));
+                    field + " must be more than 0 and at most " + seller.money().format(AMOUNT_MAX));
         }
         return read;
     }
@@ -86,19 +83,15 @@ public sealed interface ShopCommand extends PaymentCommand {
             }
             Psp psp = state.stripe.psp(id.tenant(), psp());
             if (psp != psp()) {
-                return new OpenPayment(id, buyer, orders, token, psp.marked(secret), true)
-                        .decide(state, moment, added);
+                return new OpenPayment(id, buyer, orders, token, psp.marked(secret), true).decide(state, moment, added);
             }
             if (psp == Psp.NONE) {
                 return Outcome.refused(PaymentRejection.NO_PROVIDER);
             }
             Set<String> ids = new HashSet<>();
             if (orders.isEmpty() || !orders.stream().allMatch(one -> ids.add(one.orderId()))) {
-                return Outcome.answered(
-                        new Malformed(
-                                FieldType.INVALID_FIELD,
-                                "orders",
-                                "orders needs at least one order, and distinct order ids"));
+                return Outcome.answered(new Malformed(
+                        FieldType.INVALID_FIELD, "orders", "orders needs at least one order, and distinct order ids"));
             }
             return orders.stream()
                     .flatMap(order -> refusal(order, state, added).stream())
@@ -116,8 +109,7 @@ public sealed interface ShopCommand extends PaymentCommand {
         private Outcome<Payments> opened(Payments state) {
             ShopEvent opened = new ShopEvent.PaymentOpened(this);
             return Psp.ofSecret(secret).isPresent() && state.books.lacks(id.tenant(), psp())
-                    ? new Outcome.Logged<>(
-                            List.of(new ModeEvent.ProviderFirstUsed(Opening.of(this)), opened))
+                    ? new Outcome.Logged<>(List.of(new ModeEvent.ProviderFirstUsed(Opening.of(this)), opened))
                     : Outcome.logged(opened);
         }
 
@@ -127,9 +119,7 @@ public sealed interface ShopCommand extends PaymentCommand {
             return rule.isEmpty()
                     ? opened(state)
                     : Outcome.answered(
-                            Answer.rejected(
-                                    PaymentRejection.RISK_REJECTED,
-                                    out -> out.text("rule", rule.get())));
+                            Answer.rejected(PaymentRejection.RISK_REJECTED, out -> out.text("rule", rule.get())));
         }
 
         private boolean isSame(Payment payment) {
@@ -137,7 +127,9 @@ public sealed interface ShopCommand extends PaymentCommand {
                     && payment.orders().stream()
                             .map(one -> wanted(payment, one))
                             .toList()
-                            .equals(orders.stream().map(one -> wanted(payment, one)).toList());
+                            .equals(orders.stream()
+                                    .map(one -> wanted(payment, one))
+                                    .toList());
         }
 
         private static String wanted(Payment payment, Order order) {
@@ -154,32 +146,28 @@ public sealed interface ShopCommand extends PaymentCommand {
                     + "\n"
                     + order.sellerId()
                     + "\n"
-                    + (payment.money().units("amount", order.amount())
-                                    instanceof Read.Good<Long> good
+                    + (payment.money().units("amount", order.amount()) instanceof Read.Good<Long> good
                             ? good.value()
                             : "")
                     + order.currency();
         }
 
-        private Optional<Outcome<Payments>> refusal(
-                Order.Wanted order, Payments state, Optional<Seller> added) {
+        private Optional<Outcome<Payments>> refusal(Order.Wanted order, Payments state, Optional<Seller> added) {
             Seller.Id sellerId = new Seller.Id(id.tenant(), order.sellerId());
-            Optional<Seller> seller =
-                    state.sellers
-                            .find(sellerId)
-                            .or(() -> added.filter(one -> one.id().equals(sellerId)));
+            Optional<Seller> seller = state.sellers
+                    .find(sellerId)
+                    .or(() -> added.filter(one -> one.id().equals(sellerId)));
             if (seller.isEmpty()) {
                 return Optional.of(Outcome.refused(PaymentRejection.SELLER_NOT_FOUND));
             }
             if (state.closedSellers.contains(sellerId)) {
                 return Optional.of(Outcome.refused(PaymentRejection.SELLER_CLOSED));
             }
-            boolean isTaken =
-                    state.places
-                            .find(new Order.Id(id.tenant(), order.orderId()))
-                            .flatMap(place -> state.payments.find(place.payment()))
-                            .filter(other -> other.isOpen() || other.isPaid())
-                            .isPresent();
+            boolean isTaken = state.places
+                    .find(new Order.Id(id.tenant(), order.orderId()))
+                    .flatMap(place -> state.payments.find(place.payment()))
+                    .filter(other -> other.isOpen() || other.isPaid())
+                    .isPresent();
             if (isTaken) {
                 return Optional.of(Outcome.refused(PaymentRejection.ORDER_IN_PAYMENT));
             }
@@ -237,18 +225,16 @@ public sealed interface ShopCommand extends PaymentCommand {
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            if (state.payments.contains(opening.id) && !state.details(opening.id).equals(details)) {
+            if (state.payments.contains(opening.id)
+                    && !state.details(opening.id).equals(details)) {
                 return Outcome.refused(PaymentRejection.PAYMENT_EXISTS_DIFFERENT);
             }
             Outcome<Payments> outcome = opening.decide(state, moment, Optional.empty());
             return outcome instanceof Outcome.Logged<Payments> logged
-                    ? new Outcome.Logged<>(
-                            Stream.concat(
-                                            Stream.of(
-                                                    new ShopEvent.PaymentDescribed(
-                                                            Opening.of(opening), details)),
-                                            logged.events().stream())
-                                    .toList())
+                    ? new Outcome.Logged<>(Stream.concat(
+                                    Stream.of(new ShopEvent.PaymentDescribed(Opening.of(opening), details)),
+                                    logged.events().stream())
+                            .toList())
                     : outcome;
         }
     }
@@ -262,8 +248,7 @@ public sealed interface ShopCommand extends PaymentCommand {
             String secret,
             boolean isStripe) {
         static Opening of(OpenPayment open) {
-            return new Opening(
-                    open.id, open.buyer, open.orders, open.token, open.secret, open.isStripe);
+            return new Opening(open.id, open.buyer, open.orders, open.token, open.secret, open.isStripe);
         }
 
         OpenPayment command() {

@@ -34,13 +34,9 @@ public sealed interface ShopEvent extends PaymentEvent {
             }
             state.books.place(payment);
             payment.orders()
-                    .forEach(
-                            order ->
-                                    state.places.put(
-                                            new Order.Place(
-                                                    new Order.Id(
-                                                            cause.id().tenant(), order.orderId()),
-                                                    cause.id().paymentId())));
+                    .forEach(order -> state.places.put(new Order.Place(
+                            new Order.Id(cause.id().tenant(), order.orderId()),
+                            cause.id().paymentId())));
         }
 
         @Override
@@ -51,8 +47,7 @@ public sealed interface ShopEvent extends PaymentEvent {
 
     /** The payment that the last event of this frame opens has details. */
     @Message(value = 0x07A2, format = 3)
-    record PaymentDescribed(ShopCommand.Opening opening, PaymentDetails details)
-            implements ShopEvent {
+    record PaymentDescribed(ShopCommand.Opening opening, PaymentDetails details) implements ShopEvent {
         @Override
         public ShopCommand cause() {
             return new ShopCommand.DescribePayment(opening.command(), details);
@@ -90,8 +85,9 @@ public sealed interface ShopEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             int tenant = cause.id().tenant();
-            Payment payment =
-                    state.payments.find(new Payment.Id(tenant, cause.paymentId())).orElseThrow();
+            Payment payment = state.payments
+                    .find(new Payment.Id(tenant, cause.paymentId()))
+                    .orElseThrow();
             new Income(state, payment, moment)
                     .refund(payment.order(cause.orderId()).orElseThrow(), refund());
         }
@@ -130,14 +126,20 @@ public sealed interface ShopEvent extends PaymentEvent {
     /** A delivered order. */
     record Delivery(
             Order.Id id,
-            @Property(value = "Its payment.", example = "p-1") String paymentId,
+
+            @Property(value = "Its payment.", example = "p-1")
+            String paymentId,
+
             @Property(value = "The seller.", example = "s1") String sellerId,
-            @Property(
-                            value = "DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.",
-                            example = "DELIVERED")
-                    String status,
-            @Property(value = "The amount.", example = "30.00") String amount,
-            @Property(value = "The fee on the unrefunded part.", example = "0.75") String fee)
+
+            @Property(value = "DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.", example = "DELIVERED")
+            String status,
+
+            @Property(value = "The amount.", example = "30.00")
+            String amount,
+
+            @Property(value = "The fee on the unrefunded part.", example = "0.75")
+            String fee)
             implements RecordDocument {}
 
     /** The answer for a delivered order. */

@@ -26,16 +26,10 @@ public record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, 
      */
     public static StripeAnswer ofCreation(CallResult result) {
         if (result.isSuccess()) {
-            return result.members().text("id").isPresent()
-                    ? of(result.members())
-                    : unknown("unreadable answer");
+            return result.members().text("id").isPresent() ? of(result.members()) : unknown("unreadable answer");
         }
-        boolean isRefused =
-                result.status() == BAD_REQUEST
-                        && result.members()
-                                .object("error")
-                                .text("type")
-                                .equals(Optional.of("invalid_request_error"));
+        boolean isRefused = result.status() == BAD_REQUEST
+                && result.members().object("error").text("type").equals(Optional.of("invalid_request_error"));
         return new StripeAnswer(false, false, isRefused, reasonOf(result));
     }
 
@@ -45,15 +39,12 @@ public record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, 
             return unknown(reasonOf(result));
         }
         for (JsonMembers object : result.members().objects("data")) {
-            if (object.object("metadata").text(name).equals(Optional.of(id))
-                    && !hasFailed(object)) {
+            if (object.object("metadata").text(name).equals(Optional.of(id)) && !hasFailed(object)) {
                 return of(object);
             }
         }
         boolean isWhole = Boolean.FALSE.equals(result.members().values().get("has_more"));
-        return isWhole
-                ? new StripeAnswer(false, true, false, "not made")
-                : unknown("incomplete list");
+        return isWhole ? new StripeAnswer(false, true, false, "not made") : unknown("incomplete list");
     }
 
     /** Transfers have no status. */
@@ -82,7 +73,10 @@ public record StripeAnswer(boolean isDone, boolean isAbsent, boolean isRefused, 
      */
     public static String reasonOf(CallResult result) {
         JsonMembers error = result.members().object("error");
-        String code = error.text("code").or(() -> error.text("type")).map(": "::concat).orElse("");
+        String code = error.text("code")
+                .or(() -> error.text("type"))
+                .map(": "::concat)
+                .orElse("");
         return Payment.Attempt.shortened(result.words() + code);
     }
 }

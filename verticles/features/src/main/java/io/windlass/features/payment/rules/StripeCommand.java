@@ -39,8 +39,7 @@ public sealed interface StripeCommand extends PaymentCommand {
             boolean isAnswered,
             boolean isRefused,
             StripeNews news,
-            @Since(2) String reason)
-            implements StripeCommand {
+            @Since(2) String reason) implements StripeCommand {
         /** The command for a webhook of a {@code type}. */
         public static NoteSession ofWebhook(Payment.Id id, String type, JsonMembers session) {
             StripeNews news = StripeNews.of(session);
@@ -61,8 +60,7 @@ public sealed interface StripeCommand extends PaymentCommand {
                     && !reason.isEmpty()
                     && session.get().sessionId().equals(news.sessionId())) {
                 ProviderReport failure =
-                        ProviderReport.ofCharge(
-                                ProviderReport.Kind.CHARGE_FAILED, "", "the debit came back");
+                        ProviderReport.ofCharge(ProviderReport.Kind.CHARGE_FAILED, "", "the debit came back");
                 return ReportCommand.NoteReports.of(state.stripe.feed(id), id, failure)
                         .decide(state, moment);
             }
@@ -118,14 +116,11 @@ public sealed interface StripeCommand extends PaymentCommand {
     record NotePayout(Payout.Id id, int attempt, StripeAnswer answer) implements StripeCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isAwaited =
-                    state.transfers
-                            .find(id)
-                            .filter(transfer -> transfer.retry().attempts() == attempt)
-                            .isPresent();
-            return isAwaited
-                    ? Outcome.logged(new StripeEvent.PayoutNoted(this))
-                    : PaymentCommand.nothing();
+            boolean isAwaited = state.transfers
+                    .find(id)
+                    .filter(transfer -> transfer.retry().attempts() == attempt)
+                    .isPresent();
+            return isAwaited ? Outcome.logged(new StripeEvent.PayoutNoted(this)) : PaymentCommand.nothing();
         }
     }
 

@@ -52,38 +52,27 @@ public sealed interface StripeEvent extends PaymentEvent {
             boolean isNone = cause.isRefused() && session.sessionId().isEmpty();
             // The debit of a payment that has ended may still succeed, and must then be refunded.
             boolean isLate = !payment.isOpen() && !session.intent().isEmpty();
-            boolean isDebit =
-                    state.books.isOpen(payment.id().tenant())
-                            && (cause.news().isComplete()
-                                    || payment.status() == Status.PROCESSING
-                                    || isLate);
-            Retry again =
-                    isDebit
-                            ? StripeRequest.patiently(session.retry(), now)
-                            : session.again(payment, now);
+            boolean isDebit = state.books.isOpen(payment.id().tenant())
+                    && (cause.news().isComplete() || payment.status() == Status.PROCESSING || isLate);
+            Retry again = isDebit ? StripeRequest.patiently(session.retry(), now) : session.again(payment, now);
             Retry next = isNone ? session.retry().done() : again;
             state.sessions.put(session.with(nextStep(session, payment), next));
             if (isNone) {
                 state.fail(payment, reasonOr("Stripe has refused it"), moment);
             } else if (next.isOver() && payment.isOpen()) {
-                state.payments.put(
-                        payment.with(
-                                Status.UNKNOWN,
-                                now,
-                                reasonOr("Stripe does not explain it"),
-                                payment.retry().done()));
+                state.payments.put(payment.with(
+                        Status.UNKNOWN,
+                        now,
+                        reasonOr("Stripe does not explain it"),
+                        payment.retry().done()));
             } else if (cause.news().isComplete()
                     && (payment.status() == Status.REQUIRES_ACTION
                             || (isDebit && payment.status() == Status.UNKNOWN))) {
                 state.payments.put(
-                        payment.with(
-                                Status.PROCESSING,
-                                new Payment.Attempt(now, "debit started", next.nextNanos())));
+                        payment.with(Status.PROCESSING, new Payment.Attempt(now, "debit started", next.nextNanos())));
             } else if (!cause.reason().isEmpty()) {
                 state.payments.put(
-                        payment.with(
-                                payment.status(),
-                                new Payment.Attempt(now, cause.reason(), next.nextNanos())));
+                        payment.with(payment.status(), new Payment.Attempt(now, cause.reason(), next.nextNanos())));
             }
         }
 
@@ -112,10 +101,9 @@ public sealed interface StripeEvent extends PaymentEvent {
                 return;
             }
             Refunding open = state.refunding.find(cause.id()).orElseThrow();
-            Retry next =
-                    state.books.standing(refund).providerId().isEmpty()
-                            ? open.after(cause.isAbsent(), moment.timeNanos())
-                            : StripeRequest.patiently(open.retry(), moment.timeNanos());
+            Retry next = state.books.standing(refund).providerId().isEmpty()
+                    ? open.after(cause.isAbsent(), moment.timeNanos())
+                    : StripeRequest.patiently(open.retry(), moment.timeNanos());
             state.refunding.put(new Refunding(cause.id(), next, cause.result()));
         }
     }
@@ -130,9 +118,7 @@ public sealed interface StripeEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Refunding refunding = state.refunding.find(cause.id()).orElseThrow();
-            state.refunding.put(
-                    new Refunding(
-                            cause.id(), refunding.resumed(moment.timeNanos()), refunding.result()));
+            state.refunding.put(new Refunding(cause.id(), refunding.resumed(moment.timeNanos()), refunding.result()));
         }
 
         @Override
@@ -146,16 +132,8 @@ public sealed interface StripeEvent extends PaymentEvent {
     record TransferRequested(SellerCommand.EndPayout cause) implements StripeEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
-            state.payouts.put(
-                    state.payouts
-                            .find(cause.id())
-                            .orElseThrow()
-                            .unscheduled(Payout.Status.PROCESSING));
-            state.transfers.put(
-                    state.transfers
-                            .find(cause.id())
-                            .orElseThrow()
-                            .with(Retry.now(moment.timeNanos()), ""));
+            state.payouts.put(state.payouts.find(cause.id()).orElseThrow().unscheduled(Payout.Status.PROCESSING));
+            state.transfers.put(state.transfers.find(cause.id()).orElseThrow().with(Retry.now(moment.timeNanos()), ""));
         }
     }
 
@@ -173,9 +151,7 @@ public sealed interface StripeEvent extends PaymentEvent {
                 new Payouts(state, moment).end(cause.id(), Payout.Status.FAILED);
             } else {
                 state.transfers.put(
-                        transfer.with(
-                                transfer.after(answer.isAbsent(), moment.timeNanos()),
-                                answer.result()));
+                        transfer.with(transfer.after(answer.isAbsent(), moment.timeNanos()), answer.result()));
             }
         }
     }
@@ -186,8 +162,7 @@ public sealed interface StripeEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             StripeTransfer transfer = state.transfers.find(cause.id()).orElseThrow();
-            state.transfers.put(
-                    transfer.with(transfer.resumed(moment.timeNanos()), transfer.result()));
+            state.transfers.put(transfer.with(transfer.resumed(moment.timeNanos()), transfer.result()));
         }
 
         @Override

@@ -27,19 +27,17 @@ public final class CheckoutPage {
 
     private static final String DECLINED = "The card was declined. Try another one.";
 
-    private static final String CARD_FORM =
-            "<form method=\"post\">"
-                    + "<label>Card number <input name=\"card_number\" inputmode=\"numeric\""
-                    + " autocomplete=\"cc-number\" required></label>"
-                    + "<button>Pay</button></form>"
-                    + "<p>4242 4242 4242 4242 pays, 4000 0000 0000 0002 is declined,"
-                    + " 4000 0027 6000 3184 asks you to confirm, 4000 0000 0000 0077 pays and"
-                    + " does not answer.</p>";
-    private static final String CONFIRM_FORM =
-            "<form method=\"post\"><input type=\"hidden\" name=\""
-                    + CONFIRMED
-                    + "\" value=\"yes\"><p>Your bank asks: is it you?</p>"
-                    + "<button>Yes, pay</button></form>";
+    private static final String CARD_FORM = "<form method=\"post\">"
+            + "<label>Card number <input name=\"card_number\" inputmode=\"numeric\""
+            + " autocomplete=\"cc-number\" required></label>"
+            + "<button>Pay</button></form>"
+            + "<p>4242 4242 4242 4242 pays, 4000 0000 0000 0002 is declined,"
+            + " 4000 0027 6000 3184 asks you to confirm, 4000 0000 0000 0077 pays and"
+            + " does not answer.</p>";
+    private static final String CONFIRM_FORM = "<form method=\"post\"><input type=\"hidden\" name=\""
+            + CONFIRMED
+            + "\" value=\"yes\"><p>Your bank asks: is it you?</p>"
+            + "<button>Yes, pay</button></form>";
 
     private CheckoutPage() {}
 
@@ -65,33 +63,27 @@ public final class CheckoutPage {
 
     /** The answer to a buyer who has used a card. */
     static Optional<PageAnswer> paid(Answer answer, Card card) {
-        return show(
-                answer,
-                view -> {
-                    Payment payment = view.payment();
-                    if (payment.status() == Status.REQUIRES_ACTION) {
-                        return page(view, 200, DECLINED, CARD_FORM);
-                    }
-                    return card == Card.TIMES_OUT
-                            ? page(view, 504, "The bank has not answered in time.", "")
-                            : new PageAnswer(
-                                    303,
-                                    PageAnswer.HTML,
-                                    Map.of("Location", payment.buyer().returnUrl()),
-                                    "");
-                });
+        return show(answer, view -> {
+            Payment payment = view.payment();
+            if (payment.status() == Status.REQUIRES_ACTION) {
+                return page(view, 200, DECLINED, CARD_FORM);
+            }
+            return card == Card.TIMES_OUT
+                    ? page(view, 504, "The bank has not answered in time.", "")
+                    : new PageAnswer(
+                            303,
+                            PageAnswer.HTML,
+                            Map.of("Location", payment.buyer().returnUrl()),
+                            "");
+        });
     }
 
     /** Renders an answer; empty for failures of the node, which keep their JSON form. */
-    private static Optional<PageAnswer> show(
-            Answer answer, Function<CheckoutView, PageAnswer> page) {
-        if (answer instanceof Answer.Accepted accepted
-                && accepted.document() instanceof CheckoutView view) {
+    private static Optional<PageAnswer> show(Answer answer, Function<CheckoutView, PageAnswer> page) {
+        if (answer instanceof Answer.Accepted accepted && accepted.document() instanceof CheckoutView view) {
             return Optional.of(view.isInReview() ? waiting() : page.apply(view));
         }
-        return answer instanceof Rejected rejected
-                ? Optional.of(refused(rejected.rejection()))
-                : Optional.empty();
+        return answer instanceof Rejected rejected ? Optional.of(refused(rejected.rejection())) : Optional.empty();
     }
 
     /** The page of a refusal. */
@@ -109,7 +101,8 @@ public final class CheckoutPage {
 
     private static PageAnswer page(CheckoutView view, int status, String note, String form) {
         Payment payment = view.payment();
-        String amount = payment.money().format(payment.amount()) + " " + payment.money().code();
+        String amount =
+                payment.money().format(payment.amount()) + " " + payment.money().code();
         boolean isOpen = payment.status() == Status.REQUIRES_ACTION;
         String cancelUrl = view.details().cancelUrl();
         boolean hasPaid = payment.isPaid() || payment.isAwaited();
@@ -128,9 +121,7 @@ public final class CheckoutPage {
                         + (isOpen ? form : "<p>The state is " + payment.status().word() + ".</p>")
                         + "<p><a href=\""
                         + escaped(
-                                hasPaid || cancelUrl.isEmpty()
-                                        ? payment.buyer().returnUrl()
-                                        : cancelUrl)
+                                hasPaid || cancelUrl.isEmpty() ? payment.buyer().returnUrl() : cancelUrl)
                         + "\">Back to the shop</a></p>");
     }
 

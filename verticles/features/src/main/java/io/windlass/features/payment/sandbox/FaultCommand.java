@@ -24,10 +24,8 @@ public sealed interface FaultCommand extends PaymentCommand {
                 .between(0, nowNanos, limit)
                 .forEach(charge -> due.add(new FindEntry(charge.id(), charge.sequence())));
         committed.refundingByTime.between(0, nowNanos, limit).stream()
-                .filter(
-                        open ->
-                                !committed.sessions.contains(
-                                        committed.refunds.find(open.id()).orElseThrow().payment()))
+                .filter(open -> !committed.sessions.contains(
+                        committed.refunds.find(open.id()).orElseThrow().payment()))
                 .forEach(open -> due.add(new CompleteRefund(open.id())));
         return due;
     }
@@ -36,22 +34,21 @@ public sealed interface FaultCommand extends PaymentCommand {
     @Message(value = 0x0729, format = 3)
     record Simulate(
             Payment.Id id,
-            @Property(value = "The thing that happens.", example = "dispute_opens") Happening event,
-            @Property(
-                            value = "The amount; the payment's by default.",
-                            example = "10.00",
-                            type = AmountType.class)
-                    Optional<String> amount,
-            @Property(
-                            value = "The provider's fee for a dispute.",
-                            example = "15.00",
-                            type = AmountType.class)
-                    Optional<String> fee,
-            @Property(value = "The refund.", example = "r-1") Optional<String> refundId,
-            @Property(
-                            value = "Whether the node learns of it only after 10 seconds.",
-                            defaultValue = "false")
-                    boolean webhookLost)
+
+            @Property(value = "The thing that happens.", example = "dispute_opens")
+            Happening event,
+
+            @Property(value = "The amount; the payment's by default.", example = "10.00", type = AmountType.class)
+            Optional<String> amount,
+
+            @Property(value = "The provider's fee for a dispute.", example = "15.00", type = AmountType.class)
+            Optional<String> fee,
+
+            @Property(value = "The refund.", example = "r-1")
+            Optional<String> refundId,
+
+            @Property(value = "Whether the node learns of it only after 10 seconds.", defaultValue = "false")
+            boolean webhookLost)
             implements FaultCommand {
 
         @Override

@@ -17,14 +17,12 @@ public sealed interface FaultEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             state.books.open(cause.id().tenant(), Psp.SANDBOX);
-            new Simulation(state, state.payments.find(cause.id()).orElseThrow(), cause, moment)
-                    .happen();
+            new Simulation(state, state.payments.find(cause.id()).orElseThrow(), cause, moment).happen();
         }
 
         @Override
         public Answer answer(Payments state, Moment moment) {
-            return Answer.done(
-                    state.shown(state.payments.find(cause.id()).orElseThrow(), moment.position()));
+            return Answer.done(state.shown(state.payments.find(cause.id()).orElseThrow(), moment.position()));
         }
     }
 

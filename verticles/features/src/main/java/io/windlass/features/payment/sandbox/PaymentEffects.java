@@ -43,8 +43,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
         for (PendingWebhook parcel : committed.parcels.due(nowNanos, AT_ONCE)) {
             if (!parcel.isFromSandbox()) {
                 effects.add(effect(parcel, "", () -> news(parcel)));
-            } else if (!has(Fault.SILENT)
-                    && parcel.retry().firstNanos() + delay(parcel) <= nowNanos) {
+            } else if (!has(Fault.SILENT) && parcel.retry().firstNanos() + delay(parcel) <= nowNanos) {
                 effects.add(effect(parcel, "", () -> notice(parcel)));
                 if (has(Fault.TWICE)) {
                     effects.add(effect(parcel, " again", () -> notice(parcel)));
@@ -59,10 +58,8 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
         return has(Fault.SILENT)
                 ? committed.parcels.due(nowNanos, AT_ONCE).stream()
                         .filter(PendingWebhook::isFromSandbox)
-                        .<Command<Payments>>map(
-                                one ->
-                                        new ProviderCommand.NoteParcel(
-                                                one.id(), one.retry().attempts(), true))
+                        .<Command<Payments>>map(one -> new ProviderCommand.NoteParcel(
+                                one.id(), one.retry().attempts(), true))
                         .toList()
                 : List.of();
     }
@@ -78,24 +75,18 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
         return late + slow + (isLast ? SECOND : 0);
     }
 
-    private static Effect<Payments> effect(
-            PendingWebhook parcel, String end, Supplier<OutboundCall> call) {
+    private static Effect<Payments> effect(PendingWebhook parcel, String end, Supplier<OutboundCall> call) {
         int attempt = parcel.retry().attempts();
         return new Effect<>(
                 parcel.id() + "/" + attempt + end,
                 call,
-                result ->
-                        new ProviderCommand.NoteParcel(
-                                parcel.id(), attempt, WebhookOutbox.isFinal(result)));
+                result -> new ProviderCommand.NoteParcel(parcel.id(), attempt, WebhookOutbox.isFinal(result)));
     }
 
     private Announcement news(PendingWebhook parcel) {
         String event =
-                parcel.event().equals(WebhookEvents.REFUND_SUCCEEDED)
-                        ? WebhookEvents.PAYMENT_REFUNDED
-                        : parcel.event();
-        return new Announcement(
-                parcel.tenant(), "payments-" + parcel.id(), event, document(parcel));
+                parcel.event().equals(WebhookEvents.REFUND_SUCCEEDED) ? WebhookEvents.PAYMENT_REFUNDED : parcel.event();
+        return new Announcement(parcel.tenant(), "payments-" + parcel.id(), event, document(parcel));
     }
 
     private Document document(PendingWebhook parcel) {
@@ -114,18 +105,15 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
                     .orElseThrow()
                     .shown(committed);
         }
-        return parcel.event().startsWith("refund.")
-                ? refund(parcel)
-                : shown(payment(parcel), parcel);
+        return parcel.event().startsWith("refund.") ? refund(parcel) : shown(payment(parcel), parcel);
     }
 
     /** A successful refund is announced as its payment, with the refund in it. */
     private Document refund(PendingWebhook parcel) {
-        Refund refund =
-                committed
-                        .refunds
-                        .find(new Refund.Id(parcel.tenant(), parcel.subject()))
-                        .orElseThrow();
+        Refund refund = committed
+                .refunds
+                .find(new Refund.Id(parcel.tenant(), parcel.subject()))
+                .orElseThrow();
         Refund.Shown shown = refund.shown(committed);
         if (parcel.event().equals(WebhookEvents.REFUND_FAILED)) {
             return shown;
@@ -154,32 +142,22 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
     /** A webhook of the sandbox. Its signature covers the time, a dot and the body. */
     private HttpCall notice(PendingWebhook parcel) {
         Payment payment = payment(parcel);
-        String body =
-                JsonText.of(
-                        out -> {
-                            out.text("id", "evt_" + parcel.id());
-                            out.text("type", parcel.event());
-                            out.object(
-                                    "data",
-                                    data -> {
-                                        data.number("tenant", parcel.tenant());
-                                        data.text("payment_id", parcel.subject());
-                                        data.text(
-                                                "amount", payment.money().format(payment.amount()));
-                                        data.text("currency", payment.money().code());
-                                    });
-                        });
+        String body = JsonText.of(out -> {
+            out.text("id", "evt_" + parcel.id());
+            out.text("type", parcel.event());
+            out.object("data", data -> {
+                data.number("tenant", parcel.tenant());
+                data.text("payment_id", parcel.subject());
+                data.text("amount", payment.money().format(payment.amount()));
+                data.text("currency", payment.money().code());
+            });
+        });
         long time = nowNanos / SECOND;
-        String signature =
-                ProviderCommand.TakeNotice.sign(payment.checkout().secret(), time + "." + body);
+        String signature = ProviderCommand.TakeNotice.sign(payment.checkout().secret(), time + "." + body);
         return new HttpCall(
                 "POST",
                 settings.webhooks(),
-                Map.of(
-                        "Content-Type",
-                        "application/json",
-                        SIGNATURE,
-                        "t=" + time + ",v1=" + signature),
+                Map.of("Content-Type", "application/json", SIGNATURE, "t=" + time + ",v1=" + signature),
                 body,
                 HttpCall.OF_SETTINGS);
     }

@@ -37,8 +37,7 @@ public final class PaymentPages {
 
     public static List<Page<Payments>> all(PaymentSettings settings) {
         boolean isOn = settings.psp() == Psp.SANDBOX;
-        Page.Reader<Payments> refusing =
-                request -> new Page.Reading<>(off(), answer -> CheckoutPage.of(answer, ""));
+        Page.Reader<Payments> refusing = request -> new Page.Reading<>(off(), answer -> CheckoutPage.of(answer, ""));
         return List.of(
                 new Page<>(
                         Method.GET,
@@ -59,8 +58,7 @@ public final class PaymentPages {
                         Optional.empty(),
                         isOn
                                 ? PaymentPages::notice
-                                : request ->
-                                        new Page.Reading<>(off(), answer -> Optional.empty())));
+                                : request -> new Page.Reading<>(off(), answer -> Optional.empty())));
     }
 
     private static int tenant(String token) {
@@ -72,35 +70,22 @@ public final class PaymentPages {
     public static Verb.Ask<Payments> off() {
         return new Verb.Ask<>(
                 RecordEndpoint.result(Payment.Shown.class),
-                request ->
-                        Read.good(
-                                Home.ask(
-                                        request.tenant(),
-                                        (committed, now) ->
-                                                new Finding.Found<>(
-                                                        Answer.rejected(
-                                                                PaymentRejection.SANDBOX_OFF)))));
+                request -> Read.good(Home.ask(
+                        request.tenant(),
+                        (committed, now) -> new Finding.Found<>(Answer.rejected(PaymentRejection.SANDBOX_OFF)))));
     }
 
     /** A hotel cannot know that its tenant has an account at Stripe, and sends its guests here. */
     private static Page.Reading<Payments> show(PageRequest request, boolean isOn) {
-        return new Page.Reading<>(
-                ask(request.path().get(0)),
-                answer -> {
-                    if (answer instanceof Answer.Accepted accepted
-                            && accepted.document() instanceof CheckoutView view
-                            && view.isStripe()) {
-                        return Optional.of(
-                                new PageAnswer(
-                                        303,
-                                        PageAnswer.HTML,
-                                        Map.of("Location", view.shown().checkoutUrl()),
-                                        ""));
-                    }
-                    return isOn
-                            ? CheckoutPage.of(answer, "")
-                            : Optional.of(CheckoutPage.refused(PaymentRejection.SANDBOX_OFF));
-                });
+        return new Page.Reading<>(ask(request.path().get(0)), answer -> {
+            if (answer instanceof Answer.Accepted accepted
+                    && accepted.document() instanceof CheckoutView view
+                    && view.isStripe()) {
+                return Optional.of(new PageAnswer(
+                        303, PageAnswer.HTML, Map.of("Location", view.shown().checkoutUrl()), ""));
+            }
+            return isOn ? CheckoutPage.of(answer, "") : Optional.of(CheckoutPage.refused(PaymentRejection.SANDBOX_OFF));
+        });
     }
 
     public static Verb.Ask<Payments> ask(String token) {
@@ -113,15 +98,13 @@ public final class PaymentPages {
     private static Page.Reading<Payments> pay(PageRequest request) {
         String token = request.path().get(0);
         boolean isConfirmed = request.parameters().containsKey(CheckoutPage.CONFIRMED);
-        Optional<Card> card =
-                isConfirmed
-                        ? Optional.of(Card.ASKS)
-                        : request.parameters().values().stream()
-                                .flatMap(value -> Card.of(value).stream())
-                                .findFirst();
+        Optional<Card> card = isConfirmed
+                ? Optional.of(Card.ASKS)
+                : request.parameters().values().stream()
+                        .flatMap(value -> Card.of(value).stream())
+                        .findFirst();
         if (card.isEmpty()) {
-            return new Page.Reading<>(
-                    ask(token), answer -> CheckoutPage.of(answer, CheckoutPage.WRONG_CARD));
+            return new Page.Reading<>(ask(token), answer -> CheckoutPage.of(answer, CheckoutPage.WRONG_CARD));
         }
         if (card.get() == Card.ASKS && !isConfirmed) {
             return new Page.Reading<>(ask(token), CheckoutPage::confirm);
@@ -129,41 +112,31 @@ public final class PaymentPages {
         return new Page.Reading<>(
                 new Verb.Submit<>(
                         RecordEndpoint.result(Payment.Shown.class),
-                        ignored ->
-                                Home.submit(
-                                        tenant(token),
-                                        new ProviderCommand.UseCard(token, card.get()))),
+                        ignored -> Home.submit(tenant(token), new ProviderCommand.UseCard(token, card.get()))),
                 answer -> CheckoutPage.paid(answer, card.get()));
     }
 
     /** Reads a webhook. The partition checks the signature, because it has the secret. */
     private static Page.Reading<Payments> notice(PageRequest request) {
         JsonMembers data = request.members().object("data");
-        Matcher signature = SIGNATURE.matcher(request.header(PaymentEffects.SIGNATURE).orElse(""));
+        Matcher signature =
+                SIGNATURE.matcher(request.header(PaymentEffects.SIGNATURE).orElse(""));
         Optional<String> id = data.text("payment_id");
         String body = request.text();
         return new Page.Reading<>(
-                new Verb.Submit<>(
-                        RecordEndpoint.result(Payment.Shown.class),
-                        ignored -> {
-                            int tenant = data.number("tenant").orElse(0L).intValue();
-                            boolean isReadable =
-                                    signature.matches()
-                                            && id.isPresent()
-                                            && body.length() < NOTICE_CHARS_MAX;
-                            return Home.submit(
-                                    tenant,
-                                    new ProviderCommand.TakeNotice(
-                                            new Payment.Id(tenant, isReadable ? id.get() : ""),
-                                            isReadable
-                                                    ? request.members().text("type").orElse("")
-                                                    : "",
-                                            isReadable ? signature.group(1) + "." + body : "",
-                                            isReadable ? signature.group(2) : ""));
-                        }),
-                answer ->
-                        answer instanceof Answer.Accepted
-                                ? Optional.of(new PageAnswer(200, JSON, Map.of(), "{}"))
-                                : Optional.empty());
+                new Verb.Submit<>(RecordEndpoint.result(Payment.Shown.class), ignored -> {
+                    int tenant = data.number("tenant").orElse(0L).intValue();
+                    boolean isReadable = signature.matches() && id.isPresent() && body.length() < NOTICE_CHARS_MAX;
+                    return Home.submit(
+                            tenant,
+                            new ProviderCommand.TakeNotice(
+                                    new Payment.Id(tenant, isReadable ? id.get() : ""),
+                                    isReadable ? request.members().text("type").orElse("") : "",
+                                    isReadable ? signature.group(1) + "." + body : "",
+                                    isReadable ? signature.group(2) : ""));
+                }),
+                answer -> answer instanceof Answer.Accepted
+                        ? Optional.of(new PageAnswer(200, JSON, Map.of(), "{}"))
+                        : Optional.empty());
     }
 }

@@ -61,8 +61,9 @@ public sealed interface ProviderCommand extends PaymentCommand {
 
     /** Pays at the sandbox as a buyer would: for the tests of shops. */
     @Message(value = 0x070F, format = 2)
-    record PayForTest(Payment.Id id, @Property(value = "The card.", example = "pays") Card card)
-            implements ProviderCommand {
+    record PayForTest(
+            Payment.Id id,
+            @Property(value = "The card.", example = "pays") Card card) implements ProviderCommand {
 
         @Override
         public boolean isFreeing() {
@@ -89,8 +90,7 @@ public sealed interface ProviderCommand extends PaymentCommand {
             Payment.Id id,
             String event,
             @Property(value = "", max = 2_000) String signed,
-            String signature)
-            implements ProviderCommand {
+            String signature) implements ProviderCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Payment> payment = state.payments.find(id);
@@ -114,22 +114,18 @@ public sealed interface ProviderCommand extends PaymentCommand {
     record LookUp(Payment.Id id, int attempt) implements ProviderCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
-            boolean isDue =
-                    state.payments
-                            .find(id)
-                            .filter(one -> one.retry().attempts() == attempt)
-                            .filter(one -> one.retry().nextNanos() <= moment.timeNanos())
-                            .isPresent();
-            return isDue
-                    ? Outcome.logged(new ProviderEvent.LookedUp(this))
-                    : PaymentCommand.nothing();
+            boolean isDue = state.payments
+                    .find(id)
+                    .filter(one -> one.retry().attempts() == attempt)
+                    .filter(one -> one.retry().nextNanos() <= moment.timeNanos())
+                    .isPresent();
+            return isDue ? Outcome.logged(new ProviderEvent.LookedUp(this)) : PaymentCommand.nothing();
         }
     }
 
     /** Records the result of a webhook delivery. Sent by the node. */
     @Message(value = 0x070C, format = 2)
-    record NoteParcel(PendingTransfer.Id id, int attempt, boolean isDone)
-            implements ProviderCommand {
+    record NoteParcel(PendingTransfer.Id id, int attempt, boolean isDone) implements ProviderCommand {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.parcels.awaits(id, attempt)
@@ -142,9 +138,9 @@ public sealed interface ProviderCommand extends PaymentCommand {
     @Message(value = 0x070E, format = 2)
     record RetryPayment(
             Payment.Id id,
+
             @Property(value = "The reason.", example = "the provider is back", max = 200)
-                    String reason)
-            implements ProviderCommand {
+            String reason) implements ProviderCommand {
 
         /** It can be repeated without end. */
         @Override

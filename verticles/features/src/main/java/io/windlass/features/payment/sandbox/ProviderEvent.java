@@ -26,42 +26,37 @@ public sealed interface ProviderEvent extends PaymentEvent {
             Payment payment = cause.payment(state).orElseThrow();
             long now = moment.timeNanos();
             if (cause.card() == Card.DECLINED) {
-                state.payments.put(
-                        payment.with(payment.status(), now, "declined", payment.retry()));
+                state.payments.put(payment.with(payment.status(), now, "declined", payment.retry()));
                 return;
             }
             boolean isSilent = cause.card() == Card.TIMES_OUT;
-            state.payments.put(
-                    payment.with(payment.checkout().charged(now))
-                            .with(
-                                    isSilent ? Status.UNKNOWN : Status.PROCESSING,
-                                    now,
-                                    isSilent ? "no answer in time" : "card accepted",
-                                    new Retry(0, now, now + FIRST_LOOK_NANOS)));
-            state.sandbox.put(
-                    SettlementItem.of(
-                            payment.id().tenant(),
-                            SettlementItem.Kind.CHARGE,
-                            payment.id().paymentId(),
-                            payment.money(),
-                            payment.amount(),
-                            now));
+            state.payments.put(payment.with(payment.checkout().charged(now))
+                    .with(
+                            isSilent ? Status.UNKNOWN : Status.PROCESSING,
+                            now,
+                            isSilent ? "no answer in time" : "card accepted",
+                            new Retry(0, now, now + FIRST_LOOK_NANOS)));
+            state.sandbox.put(SettlementItem.of(
+                    payment.id().tenant(),
+                    SettlementItem.Kind.CHARGE,
+                    payment.id().paymentId(),
+                    payment.money(),
+                    payment.amount(),
+                    now));
             if (!isSilent) {
                 tell(state, 1, payment.id(), "payment.processing", moment);
                 tell(state, 2, payment.id(), ProviderCommand.PAID, moment);
             }
         }
 
-        private static void tell(
-                Payments state, int index, Payment.Id id, String event, Moment moment) {
-            state.parcels.put(
-                    new PendingWebhook(
-                            new PendingTransfer.Id(moment.sequence(), index),
-                            true,
-                            id.tenant(),
-                            id.paymentId(),
-                            event,
-                            Retry.now(moment.timeNanos())));
+        private static void tell(Payments state, int index, Payment.Id id, String event, Moment moment) {
+            state.parcels.put(new PendingWebhook(
+                    new PendingTransfer.Id(moment.sequence(), index),
+                    true,
+                    id.tenant(),
+                    id.paymentId(),
+                    event,
+                    Retry.now(moment.timeNanos())));
         }
 
         @Override
@@ -87,16 +82,15 @@ public sealed interface ProviderEvent extends PaymentEvent {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
             long now = moment.timeNanos();
             if (state.sessions.contains(cause.id())) {
-                state.payments.put(
-                        payment.with(payment.status(), now, "asked", payment.retry().done()));
+                state.payments.put(payment.with(
+                        payment.status(), now, "asked", payment.retry().done()));
                 state.askStripe(cause.id(), StripeSession.Step.WATCH, moment);
             } else if (!state.sandboxCharge(cause.id()).queued().isEmpty()) {
-                state.payments.put(
-                        payment.with(
-                                payment.status(),
-                                now,
-                                "the debit is running",
-                                payment.retry().done()));
+                state.payments.put(payment.with(
+                        payment.status(),
+                        now,
+                        "the debit is running",
+                        payment.retry().done()));
             } else if (payment.checkout().isCharged()) {
                 new Income(state, payment, moment).take("paid, as the provider says when asked");
             } else {
@@ -120,12 +114,11 @@ public sealed interface ProviderEvent extends PaymentEvent {
         @Override
         public void evolve(Payments state, Moment moment) {
             Payment payment = state.payments.find(cause.id()).orElseThrow();
-            state.payments.put(
-                    payment.with(
-                            payment.status(),
-                            moment.timeNanos(),
-                            "asked again: " + cause.reason(),
-                            Retry.now(moment.timeNanos())));
+            state.payments.put(payment.with(
+                    payment.status(),
+                    moment.timeNanos(),
+                    "asked again: " + cause.reason(),
+                    Retry.now(moment.timeNanos())));
         }
 
         @Override

@@ -31,41 +31,32 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
 
     /** The reason why it cannot happen, if there is one. */
     Optional<Answer> refusal() {
-        Optional<String> unfit =
-                Stream.of(
-                                wish.amount().map(any -> "amount"),
-                                wish.fee().map(any -> "fee"),
-                                wish.refundId().map(any -> "refund_id"),
-                                Optional.of("webhook_lost").filter(any -> wish.webhookLost()))
-                        .flatMap(Optional::stream)
-                        .filter(member -> !wish.event().takes(member))
-                        .findFirst();
+        Optional<String> unfit = Stream.of(
+                        wish.amount().map(any -> "amount"),
+                        wish.fee().map(any -> "fee"),
+                        wish.refundId().map(any -> "refund_id"),
+                        Optional.of("webhook_lost").filter(any -> wish.webhookLost()))
+                .flatMap(Optional::stream)
+                .filter(member -> !wish.event().takes(member))
+                .findFirst();
         if (unfit.isPresent()) {
-            return Optional.of(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            unfit.get(),
-                            wish.event().word() + " takes no " + unfit.get()));
+            return Optional.of(new Malformed(
+                    FieldType.INVALID_FIELD, unfit.get(), wish.event().word() + " takes no " + unfit.get()));
         }
         if (wish.event().takes("refund_id") && refund().isEmpty()) {
             return Optional.of(
                     wish.refundId().isEmpty()
-                            ? new Malformed(
-                                    FieldType.INVALID_FIELD, "refund_id", "refund_id is required")
+                            ? new Malformed(FieldType.INVALID_FIELD, "refund_id", "refund_id is required")
                             : Answer.rejected(PaymentRejection.REFUND_NOT_FOUND));
         }
-        for (Read<Long> units :
-                List.of(read("amount", wish.amount(), 1), read("fee", wish.fee(), 0))) {
+        for (Read<Long> units : List.of(read("amount", wish.amount(), 1), read("fee", wish.fee(), 0))) {
             if (units instanceof Read.Bad<Long> bad) {
                 return Optional.of(bad.why());
             }
         }
         return obstacle()
-                .map(
-                        reason ->
-                                Answer.rejected(
-                                        PaymentRejection.SIMULATION_IMPOSSIBLE,
-                                        out -> out.text("reason", reason)));
+                .map(reason ->
+                        Answer.rejected(PaymentRejection.SIMULATION_IMPOSSIBLE, out -> out.text("reason", reason)));
     }
 
     private Optional<String> obstacle() {
@@ -81,30 +72,24 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
                 refund().map(one -> state.books.standing(one).status());
         return switch (wish.event()) {
             case DEBIT_STARTS ->
-                    unless(
-                            payment.status() == Payment.Status.REQUIRES_ACTION
-                                    && !state.risks.reviews.contains(payment.id()),
-                            "the buyer cannot pay");
+                unless(
+                        payment.status() == Payment.Status.REQUIRES_ACTION
+                                && !state.risks.reviews.contains(payment.id()),
+                        "the buyer cannot pay");
             case DEBIT_SUCCEEDS -> unless(charge.isDebit(), "no debit is running");
             case CHARGE_FAILS -> unless(charge.isDebit() || isCharged, "there is no charge");
-            case REFUND_SUCCEEDS ->
-                    unless(
-                            refund.get() == RefundStanding.Status.PENDING,
-                            "the refund is not pending");
-            case REFUND_FAILS ->
-                    unless(refund.get() != RefundStanding.Status.FAILED, "the refund has failed");
+            case REFUND_SUCCEEDS -> unless(refund.get() == RefundStanding.Status.PENDING, "the refund is not pending");
+            case REFUND_FAILS -> unless(refund.get() != RefundStanding.Status.FAILED, "the refund has failed");
             case DASHBOARD_REFUND ->
-                    unless(
-                            isCharged && amount() <= payment.amount() - standing.refunded(payment),
-                            "the charge does not have this amount");
+                unless(
+                        isCharged && amount() <= payment.amount() - standing.refunded(payment),
+                        "the charge does not have this amount");
             case DISPUTE_OPENS ->
-                    unless(
-                            isCharged && amount() <= payment.amount() && !isDisputed,
-                            "the charge lacks this amount, or has an open dispute");
+                unless(
+                        isCharged && amount() <= payment.amount() && !isDisputed,
+                        "the charge lacks this amount, or has an open dispute");
             case DISPUTE_WON ->
-                    unless(
-                            isDisputed || dispute.equals(Optional.of(Dispute.Status.LOST)),
-                            "no dispute is open or lost");
+                unless(isDisputed || dispute.equals(Optional.of(Dispute.Status.LOST)), "no dispute is open or lost");
             case DISPUTE_LOST -> unless(isDisputed, "no dispute is open");
             default -> Optional.empty();
         };
@@ -123,33 +108,25 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
                 remove(SettlementItem.Kind.CHARGE, payment.id().paymentId());
                 send(report(ProviderReport.Kind.CHARGE_FAILED, "", 0));
             }
-            case REFUNDS_SUCCEED ->
-                    state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.SUCCEEDS));
-            case REFUNDS_FAIL ->
-                    state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.FAILS));
-            case REFUNDS_WAIT ->
-                    state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.WAITS));
-            case REFUNDS_ERR ->
-                    state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.ERRS));
+            case REFUNDS_SUCCEED -> state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.SUCCEEDS));
+            case REFUNDS_FAIL -> state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.FAILS));
+            case REFUNDS_WAIT -> state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.WAITS));
+            case REFUNDS_ERR -> state.sandboxCharges.put(charge().with(SandboxCharge.Refunding.ERRS));
             case REFUND_SUCCEEDS -> sendRefund(ProviderReport.Kind.REFUND_SUCCEEDED);
             case REFUND_FAILS -> {
                 remove(SettlementItem.Kind.REFUND, wish.refundId().orElseThrow());
                 sendRefund(ProviderReport.Kind.REFUND_FAILED);
             }
             case DASHBOARD_REFUND -> {
-                String id =
-                        new Income(state, payment, moment)
-                                .freeId("re_" + moment.sequence())
-                                .refundId();
+                String id = new Income(state, payment, moment)
+                        .freeId("re_" + moment.sequence())
+                        .refundId();
                 add(SettlementItem.Kind.REFUND, id, amount());
                 send(report(ProviderReport.Kind.REFUND_SUCCEEDED, id, amount()));
             }
             case DISPUTE_OPENS -> {
                 state.sandboxCharges.put(charge().withDispute("dp_" + moment.sequence()));
-                add(
-                        SettlementItem.Kind.REFUND,
-                        Dispute.WITHDRAWN + payment.id().paymentId(),
-                        amount());
+                add(SettlementItem.Kind.REFUND, Dispute.WITHDRAWN + payment.id().paymentId(), amount());
                 send(report(ProviderReport.Kind.DISPUTE_OPEN, charge().disputeId(), amount()));
             }
             case DISPUTE_WON -> {
@@ -159,32 +136,22 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
                         dispute().orElseThrow().amount());
                 send(report(ProviderReport.Kind.DISPUTE_WON, charge().disputeId(), 0));
             }
-            case DISPUTE_LOST ->
-                    send(report(ProviderReport.Kind.DISPUTE_LOST, charge().disputeId(), 0));
-            case FEE ->
-                    book(
-                            state,
-                            payment.id(),
-                            entry(BalanceEntry.Kind.PAYMENT, 0, amount(), List.of()),
-                            moment);
+            case DISPUTE_LOST -> send(report(ProviderReport.Kind.DISPUTE_LOST, charge().disputeId(), 0));
+            case FEE -> book(state, payment.id(), entry(BalanceEntry.Kind.PAYMENT, 0, amount(), List.of()), moment);
             case BANK_PAYOUT ->
-                    entries(state, payment.id(), moment)
-                            .bookUnknown(entry(BalanceEntry.Kind.BANK, -amount(), 0, List.of()));
+                entries(state, payment.id(), moment)
+                        .bookUnknown(entry(BalanceEntry.Kind.BANK, -amount(), 0, List.of()));
         }
     }
 
     private void startDebit() {
-        state.payments.put(
-                payment.with(
-                        Payment.Status.PROCESSING,
-                        moment.timeNanos(),
-                        "debit started",
-                        payment.retry().done()));
+        state.payments.put(payment.with(
+                Payment.Status.PROCESSING,
+                moment.timeNanos(),
+                "debit started",
+                payment.retry().done()));
         state.sandboxCharges.put(
-                charge().queue(
-                                entry(report(ProviderReport.Kind.DEBIT_SUCCEEDED, "", 0)),
-                                DEBIT_NANOS,
-                                moment));
+                charge().queue(entry(report(ProviderReport.Kind.DEBIT_SUCCEEDED, "", 0)), DEBIT_NANOS, moment));
     }
 
     /** Books an entry of a payment. Called by events only. */
@@ -200,15 +167,12 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
         Refund refund = refund().orElseThrow();
         String id = refund.id().refundId();
         String known = state.books.standing(refund).providerId();
-        send(
-                new ProviderReport(
-                        kind, known.isEmpty() ? id : known, id, refund.amount(), "simulated"));
+        send(new ProviderReport(kind, known.isEmpty() ? id : known, id, refund.amount(), "simulated"));
     }
 
     private void send(ProviderReport report) {
         if (wish.webhookLost()) {
-            state.sandboxCharges.put(
-                    charge().queue(entry(report), SandboxCharge.LOOK_UP_NANOS, moment));
+            state.sandboxCharges.put(charge().queue(entry(report), SandboxCharge.LOOK_UP_NANOS, moment));
         } else {
             state.sandboxCharges.put(charge().delivered());
             book(state, payment.id(), entry(report), moment);
@@ -222,31 +186,17 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
     /** The report books its own amount, so the entry has only the fee. */
     private BalanceEntry entry(ProviderReport report) {
         return entry(
-                BalanceEntry.Kind.PAYMENT,
-                0,
-                ((Read.Good<Long>) read("fee", wish.fee(), 0)).value(),
-                List.of(report));
+                BalanceEntry.Kind.PAYMENT, 0, ((Read.Good<Long>) read("fee", wish.fee(), 0)).value(), List.of(report));
     }
 
-    private BalanceEntry entry(
-            BalanceEntry.Kind kind, long gross, long fee, List<ProviderReport> reports) {
+    private BalanceEntry entry(BalanceEntry.Kind kind, long gross, long fee, List<ProviderReport> reports) {
         BalanceEntry.Amount amount = new BalanceEntry.Amount(payment.money(), gross);
         return new BalanceEntry(
-                "txn_" + moment.sequence(),
-                kind,
-                amount,
-                fee,
-                new BalanceEntry.Origin("", "", amount, reports));
+                "txn_" + moment.sequence(), kind, amount, fee, new BalanceEntry.Origin("", "", amount, reports));
     }
 
     private void add(SettlementItem.Kind kind, String reference, long amount) {
-        SettlementItem.of(
-                        payment.id().tenant(),
-                        kind,
-                        reference,
-                        payment.money(),
-                        amount,
-                        moment.timeNanos())
+        SettlementItem.of(payment.id().tenant(), kind, reference, payment.money(), amount, moment.timeNanos())
                 .addTo(state.sandbox);
     }
 
@@ -258,12 +208,8 @@ record Simulation(Payments state, Payment payment, FaultCommand.Simulate wish, M
     }
 
     private Read<Long> read(String field, Optional<String> text, long usual) {
-        return text.map(
-                        given ->
-                                ShopCommand.amount(
-                                        state.seller(payment, payment.orders().get(0)),
-                                        field,
-                                        given))
+        return text.map(given -> ShopCommand.amount(
+                        state.seller(payment, payment.orders().get(0)), field, given))
                 .orElse(Read.good(usual));
     }
 

@@ -39,19 +39,13 @@ public record Adjustments(Payments state, Moment moment) {
         Psp main = state.books.main(tenant);
         Psp psp = !isStripe ? Psp.SANDBOX : main.isStripe() ? main : Psp.STRIPE_TEST;
         Correction.Id id = Correction.Id.of(mismatch);
-        Purpose purpose =
-                Purpose.of(
-                        "correction",
-                        "reconciliation_id",
-                        mismatch.id().reconciliationId(),
-                        "reference",
-                        mismatch.reference());
+        Purpose purpose = Purpose.of(
+                "correction", "reconciliation_id", mismatch.id().reconciliationId(), "reference", mismatch.reference());
         if (mismatch.kind() == Mismatch.Kind.DUPLICATE) {
             set(new Adjustment(id, mismatch.difference(), "", psp), mismatch.money(), purpose);
             return;
         }
-        BookEntry ours =
-                BookEntry.of(state, tenant, mismatch.entryKind(), mismatch.reference(), isStripe);
+        BookEntry ours = BookEntry.of(state, tenant, mismatch.entryKind(), mismatch.reference(), isStripe);
         if (mismatch.theirUnits() == 0
                 && ours.signed() != 0
                 && fail(mismatch, ours.payment().orElseThrow())) {
@@ -59,15 +53,11 @@ public record Adjustments(Payments state, Moment moment) {
             return;
         }
         Optional<Payment> payment =
-                ours.payment()
-                        .filter(one -> one.isBooked() && one.money().equals(mismatch.money()));
+                ours.payment().filter(one -> one.isBooked() && one.money().equals(mismatch.money()));
         if (ours.payment().isPresent()
                 || !state.stripe.isBooked(new StripeFeed.Id(tenant, psp), mismatch.reference())) {
             String bearer = payment.map(one -> one.id().paymentId()).orElse("");
-            set(
-                    new Adjustment(id, mismatch.theirUnits() - ours.signed(), bearer, psp),
-                    mismatch.money(),
-                    purpose);
+            set(new Adjustment(id, mismatch.theirUnits() - ours.signed(), bearer, psp), mismatch.money(), purpose);
         }
     }
 
@@ -90,7 +80,8 @@ public record Adjustments(Payments state, Moment moment) {
 
     /** Undoes the corrections of an entry that the provider has reported itself meanwhile. */
     void release(SettlementItem item) {
-        Correction.Id id = new Correction.Id(item.tenant(), item.id().name(), item.money().code());
+        Correction.Id id =
+                new Correction.Id(item.tenant(), item.id().name(), item.money().code());
         set(
                 new Adjustment(id, 0, "", Psp.NONE),
                 item.money(),

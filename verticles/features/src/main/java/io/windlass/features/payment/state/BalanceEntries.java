@@ -27,12 +27,7 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
                 hasStrays |= !book(entry);
             }
         }
-        StripeFeed next =
-                state.stripe
-                        .feeds
-                        .find(feed)
-                        .orElseThrow()
-                        .after(reading, hasStrays, pollSeconds, moment);
+        StripeFeed next = state.stripe.feeds.find(feed).orElseThrow().after(reading, hasStrays, pollSeconds, moment);
         // The list has the newest first, so a refund precedes the charge that names its tenant.
         long since = reading.asked().sinceSeconds();
         state.stripe.feeds.put(isRevised ? next.rewoundTo(since).woken(0, moment) : next);
@@ -61,35 +56,25 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         }
         String intent = entry.source().subject();
         boolean isOfIntent = entry.kind() == BalanceEntry.Kind.PAYMENT && !intent.isEmpty();
-        Optional<Payment> payment =
-                state.stripe
-                        .payment(feed, intent)
-                        .filter(
-                                found ->
-                                        isOfIntent
-                                                && entry.source().reports().stream()
-                                                        .noneMatch(
-                                                                report -> report.isEarly(found)));
+        Optional<Payment> payment = state.stripe
+                .payment(feed, intent)
+                .filter(found ->
+                        isOfIntent && entry.source().reports().stream().noneMatch(report -> report.isEarly(found)));
         boolean isForeign = isOfIntent && state.stripe.isBooked(feed, INTENT + intent);
         if (payment.isPresent() || isForeign) {
             if (before.isPresent()) {
-                Purpose purpose =
-                        payment.map(
-                                        one ->
-                                                purpose("entry of a payment", entry)
-                                                        .with("payment_id", one.id().paymentId()))
-                                .orElseGet(() -> purpose("entry of another tenant", entry));
+                Purpose purpose = payment.map(one -> purpose("entry of a payment", entry)
+                                .with("payment_id", one.id().paymentId()))
+                        .orElseGet(() -> purpose("entry of another tenant", entry));
                 add(Ledger.UNALLOCATED, entry.gross(), -1, purpose);
                 add(Ledger.COSTS, fee(entry), 1, purpose);
             }
             payment.ifPresent(one -> book(entry, one));
         } else if (isOfIntent && isNeverBooked(intent)) {
             if (before.isEmpty()) {
-                String id = state.stripe.payment(feed, intent).orElseThrow().id().paymentId();
-                bookUnallocated(
-                        entry,
-                        step -> purpose(step, entry).with("payment_id", id),
-                        "entry of a failed charge");
+                String id =
+                        state.stripe.payment(feed, intent).orElseThrow().id().paymentId();
+                bookUnallocated(entry, step -> purpose(step, entry).with("payment_id", id), "entry of a failed charge");
             }
             state.stripe.entries.put(new BalanceEntry.Booked(id(entry.entryId()), true));
             return true;
@@ -107,7 +92,8 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
     private boolean isNeverBooked(String intent) {
         return state.stripe
                 .payment(feed, intent)
-                .filter(one -> !one.isBooked() && state.books.standing(one).failure().isFailed())
+                .filter(one ->
+                        !one.isBooked() && state.books.standing(one).failure().isFailed())
                 .isPresent();
     }
 
@@ -146,16 +132,10 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
 
     private boolean isOfPayout(BalanceEntry entry) {
         Payout.Id id = new Payout.Id(feed.tenant(), entry.source().subject());
-        boolean isOurs =
-                entry.kind() == BalanceEntry.Kind.TRANSFER
-                        && (new Payouts(state, moment).explains(id, feed.psp(), entry.gross())
-                                || isPartOfReversal(id, entry));
+        boolean isOurs = entry.kind() == BalanceEntry.Kind.TRANSFER
+                && (new Payouts(state, moment).explains(id, feed.psp(), entry.gross()) || isPartOfReversal(id, entry));
         if (isOurs) {
-            add(
-                    Ledger.COSTS,
-                    fee(entry),
-                    -1,
-                    purpose("provider's fee", entry).with("payout_id", id.payoutId()));
+            add(Ledger.COSTS, fee(entry), -1, purpose("provider's fee", entry).with("payout_id", id.payoutId()));
         }
         return isOurs;
     }
@@ -167,13 +147,11 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         if (rest.isEmpty()) {
             return false;
         }
-        Purpose purpose =
-                purpose("part of a reversed transfer", entry).with("payout_id", id.payoutId());
+        Purpose purpose = purpose("part of a reversed transfer", entry).with("payout_id", id.payoutId());
         add(Ledger.UNALLOCATED, entry.gross(), 1, purpose);
         if (rest.getAsLong() == 0) {
-            BalanceEntry.Amount whole =
-                    new BalanceEntry.Amount(
-                            entry.gross().money(), state.books.standing(id).reversed());
+            BalanceEntry.Amount whole = new BalanceEntry.Amount(
+                    entry.gross().money(), state.books.standing(id).reversed());
             add(Ledger.UNALLOCATED, whole, -1, purpose);
             payouts.explains(id, feed.psp(), whole);
         }
@@ -185,18 +163,16 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
         if (!isOwner) {
             return false;
         }
-        String step =
-                switch (entry.kind()) {
-                    case FEE -> "provider's fee";
-                    case BANK -> "payout to the bank";
-                    default -> "entry of no payment";
-                };
+        String step = switch (entry.kind()) {
+            case FEE -> "provider's fee";
+            case BANK -> "payout to the bank";
+            default -> "entry of no payment";
+        };
         bookUnallocated(entry, name -> purpose(name, entry), step);
         return true;
     }
 
-    private void bookUnallocated(
-            BalanceEntry entry, Function<String, Purpose> purpose, String step) {
+    private void bookUnallocated(BalanceEntry entry, Function<String, Purpose> purpose, String step) {
         add(entry.kind().account(), entry.gross(), 1, purpose.apply(step));
         add(Ledger.COSTS, fee(entry), -1, purpose.apply("provider's fee"));
         String source = entry.source().sourceId();
@@ -204,13 +180,10 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
             // A settlement file names this entry by its source, and must not book it again.
             state.stripe.entries.put(new BalanceEntry.Booked(id(source), true));
             SettlementItem.Kind kind =
-                    entry.gross().units() < 0
-                            ? SettlementItem.Kind.REFUND
-                            : SettlementItem.Kind.CHARGE;
+                    entry.gross().units() < 0 ? SettlementItem.Kind.REFUND : SettlementItem.Kind.CHARGE;
             new Adjustments(state, moment)
-                    .release(
-                            SettlementItem.of(
-                                    feed.tenant(), kind, source, entry.gross().money(), 0, 0));
+                    .release(SettlementItem.of(
+                            feed.tenant(), kind, source, entry.gross().money(), 0, 0));
         }
     }
 
@@ -229,7 +202,8 @@ public record BalanceEntries(Payments state, StripeFeed.Id feed, boolean isOwner
 
     private void add(String account, BalanceEntry.Amount amount, int sign, Purpose purpose) {
         state.books.book(
-                new ProviderTotal.Id(feed.tenant(), feed.psp(), account + amount.money().code()),
+                new ProviderTotal.Id(
+                        feed.tenant(), feed.psp(), account + amount.money().code()),
                 amount.money(),
                 sign * amount.units(),
                 purpose,

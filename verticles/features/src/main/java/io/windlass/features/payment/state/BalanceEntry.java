@@ -73,8 +73,7 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
      * @param isFinal false while it may still turn out to belong to a payment
      */
     public record Booked(Id id, boolean isFinal) {
-        static final RecordTable<Id, Booked> ROWS =
-                RecordTable.of("payment-balance-entries", Id.class, Booked.class);
+        static final RecordTable<Id, Booked> ROWS = RecordTable.of("payment-balance-entries", Id.class, Booked.class);
     }
 
     /** Names an entry or its source. */

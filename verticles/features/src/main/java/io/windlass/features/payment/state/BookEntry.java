@@ -11,10 +11,7 @@ import java.util.Optional;
  * @param isPending whether it is a refund that the provider has not confirmed
  */
 public record BookEntry(
-        Optional<SettlementItem> item,
-        Optional<Payment> payment,
-        Optional<Long> failedAtNanos,
-        boolean isPending) {
+        Optional<SettlementItem> item, Optional<Payment> payment, Optional<Long> failedAtNanos, boolean isPending) {
     /**
      * Looks an entry up.
      *
@@ -22,45 +19,34 @@ public record BookEntry(
      *     sandbox
      */
     public static BookEntry of(
-            Payments state,
-            int tenant,
-            SettlementItem.Kind kind,
-            String reference,
-            boolean isStripe) {
+            Payments state, int tenant, SettlementItem.Kind kind, String reference, boolean isStripe) {
         boolean isRefund = kind == SettlementItem.Kind.REFUND;
-        Optional<Refund> refund =
-                isRefund ? state.refunds.find(new Refund.Id(tenant, reference)) : Optional.empty();
+        Optional<Refund> refund = isRefund ? state.refunds.find(new Refund.Id(tenant, reference)) : Optional.empty();
         Optional<Payment> named =
-                state.payments.find(
-                        refund.map(Refund::payment).orElse(new Payment.Id(tenant, reference)));
+                state.payments.find(refund.map(Refund::payment).orElse(new Payment.Id(tenant, reference)));
         String prefix = isRefund ? Dispute.WITHDRAWN : Dispute.REINSTATED;
-        Optional<Payment> payment =
-                named.isEmpty() && reference.startsWith(prefix)
-                        ? state.payments.find(
-                                new Payment.Id(tenant, reference.substring(prefix.length())))
-                        : named;
-        Optional<PaymentStanding> standing =
-                payment.map(state.books::standing)
-                        .filter(
-                                one ->
-                                        one.psp().isStripe() == isStripe
-                                                && !(isStripe && one.accounts().isApart()));
+        Optional<Payment> payment = named.isEmpty() && reference.startsWith(prefix)
+                ? state.payments.find(new Payment.Id(tenant, reference.substring(prefix.length())))
+                : named;
+        Optional<PaymentStanding> standing = payment.map(state.books::standing)
+                .filter(one -> one.psp().isStripe() == isStripe
+                        && !(isStripe && one.accounts().isApart()));
         if (standing.isEmpty()) {
             return new BookEntry(Optional.empty(), Optional.empty(), Optional.empty(), false);
         }
         Optional<RefundStanding> ofRefund = refund.map(state.books::standing);
-        Optional<Long> failed =
-                isRefund
-                        ? ofRefund.filter(one -> one.status() == RefundStanding.Status.FAILED)
-                                .map(RefundStanding::failedAtNanos)
-                        : standing.map(PaymentStanding::failure)
-                                .filter(one -> one.isFailed() && named.isPresent())
-                                .map(PaymentStanding.Failure::atNanos);
+        Optional<Long> failed = isRefund
+                ? ofRefund.filter(one -> one.status() == RefundStanding.Status.FAILED)
+                        .map(RefundStanding::failedAtNanos)
+                : standing.map(PaymentStanding::failure)
+                        .filter(one -> one.isFailed() && named.isPresent())
+                        .map(PaymentStanding.Failure::atNanos);
         return new BookEntry(
                 state.ours.find(SettlementItem.Id.of(tenant, kind, reference)),
                 payment,
                 failed,
-                ofRefund.filter(one -> one.status() == RefundStanding.Status.PENDING).isPresent());
+                ofRefund.filter(one -> one.status() == RefundStanding.Status.PENDING)
+                        .isPresent());
     }
 
     /** The signed amount that the entry had at {@code nanos}, without corrections. */

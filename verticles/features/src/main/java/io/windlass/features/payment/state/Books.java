@@ -14,14 +14,13 @@ import java.util.List;
  * tenant has used has the plain account names; {@link Sorting} moves the others out.
  */
 public final class Books {
-    static final List<RowType<?>> TABLES =
-            List.of(
-                    TenantBooks.ROWS,
-                    PaymentStanding.ROWS,
-                    PayoutStanding.ROWS,
-                    RefundStanding.ROWS,
-                    ModeBalance.ROWS,
-                    ProviderTotal.ROWS);
+    static final List<RowType<?>> TABLES = List.of(
+            TenantBooks.ROWS,
+            PaymentStanding.ROWS,
+            PayoutStanding.ROWS,
+            RefundStanding.ROWS,
+            ModeBalance.ROWS,
+            ProviderTotal.ROWS);
 
     public final Records<Integer, TenantBooks> tenants;
     public final Records<ProviderTotal.Id, ProviderTotal> totals;
@@ -47,8 +46,7 @@ public final class Books {
         this.totals = ProviderTotal.ROWS.in(source);
         this.tenantsByStage = tenants.sortedBy(one -> one.cursor().stage().code());
         this.totalsByTenant = totals.sortedBy(one -> one.id().tenant());
-        this.unreturned =
-                refunds.sortedBy(one -> one.isUnreturned() ? one.id().tenant() : Long.MIN_VALUE);
+        this.unreturned = refunds.sortedBy(one -> one.isUnreturned() ? one.id().tenant() : Long.MIN_VALUE);
     }
 
     /** Whether the tenant has {@link TenantBooks}. */
@@ -58,7 +56,9 @@ public final class Books {
 
     /** Whether {@link #open} would change anything. */
     public boolean lacks(int tenant, Psp psp) {
-        return tenants.find(tenant).filter(books -> books.main().compareTo(psp) >= 0).isEmpty();
+        return tenants.find(tenant)
+                .filter(books -> books.main().compareTo(psp) >= 0)
+                .isEmpty();
     }
 
     /**
@@ -66,17 +66,13 @@ public final class Books {
      */
     public void open(int tenant, Psp psp) {
         if (lacks(tenant, psp)) {
-            boolean isSorted =
-                    !psp.isStripe()
-                            || (state.payments.count() == 0
-                                    && state.archive().isEmpty()
-                                    && totals.count() == 0);
-            tenants.put(
-                    new TenantBooks(
-                            tenant,
-                            psp,
-                            isSorted ? TenantBooks.Cursor.LAST : TenantBooks.Cursor.FIRST,
-                            tenants.find(tenant).filter(TenantBooks::hasOldSessions).isPresent()));
+            boolean isSorted = !psp.isStripe()
+                    || (state.payments.count() == 0 && state.archive().isEmpty() && totals.count() == 0);
+            tenants.put(new TenantBooks(
+                    tenant,
+                    psp,
+                    isSorted ? TenantBooks.Cursor.LAST : TenantBooks.Cursor.FIRST,
+                    tenants.find(tenant).filter(TenantBooks::hasOldSessions).isPresent()));
         }
     }
 
@@ -93,7 +89,9 @@ public final class Books {
     /** The accounts for new money of a provider. */
     public Accounts accounts(int tenant, Psp psp) {
         return new Accounts(
-                tenant, psp, tenants.find(tenant).filter(books -> books.main() != psp).isPresent());
+                tenant,
+                psp,
+                tenants.find(tenant).filter(books -> books.main() != psp).isPresent());
     }
 
     /** The mode that is assumed for rows of format 2 that were made at Stripe. */
@@ -103,11 +101,8 @@ public final class Books {
 
     public PaymentStanding standing(Payment payment) {
         return payments.find(payment.id())
-                .orElseGet(
-                        () ->
-                                PaymentStanding.of(
-                                        payment.id(),
-                                        new Accounts(payment.id().tenant(), psp(payment), false)));
+                .orElseGet(() -> PaymentStanding.of(
+                        payment.id(), new Accounts(payment.id().tenant(), psp(payment), false)));
     }
 
     /** The secret of a checkout names its provider. In format 2 only the id of its session does. */
@@ -142,30 +137,20 @@ public final class Books {
     }
 
     public PayoutStanding standing(Payout.Id id) {
-        return payouts.find(id)
-                .orElseGet(
-                        () -> {
-                            Psp psp =
-                                    state.transfers.contains(id)
-                                            ? oldStripe(id.tenant())
-                                            : main(id.tenant());
-                            return PayoutStanding.of(
-                                    id, new Accounts(id.tenant(), psp, false), false);
-                        });
+        return payouts.find(id).orElseGet(() -> {
+            Psp psp = state.transfers.contains(id) ? oldStripe(id.tenant()) : main(id.tenant());
+            return PayoutStanding.of(id, new Accounts(id.tenant(), psp, false), false);
+        });
     }
 
     public RefundStanding standing(Refund refund) {
         return refunds.find(refund.id())
-                .orElseGet(
-                        () ->
-                                RefundStanding.of(
-                                        refund.id(),
-                                        refund.orderId().isEmpty()
-                                                ? RefundStanding.Origin.LATE_CHARGE
-                                                : RefundStanding.Origin.REQUEST,
-                                        state.refunding.contains(refund.id())
-                                                ? RefundStanding.Status.PENDING
-                                                : RefundStanding.Status.SUCCEEDED));
+                .orElseGet(() -> RefundStanding.of(
+                        refund.id(),
+                        refund.orderId().isEmpty() ? RefundStanding.Origin.LATE_CHARGE : RefundStanding.Origin.REQUEST,
+                        state.refunding.contains(refund.id())
+                                ? RefundStanding.Status.PENDING
+                                : RefundStanding.Status.SUCCEEDED));
     }
 
     public ModeBalance balance(Seller.Id seller, Psp psp) {
@@ -176,16 +161,14 @@ public final class Books {
     /** A seller with only its money at one provider. */
     public Seller at(Seller seller, Psp psp) {
         ModeBalance apart = balance(seller.id(), psp);
-        Seller plain =
-                accounts(seller.id().tenant(), psp).isApart()
-                        ? seller.plus(-seller.pending(), -seller.payable(), -seller.paidOut())
-                        : seller;
+        Seller plain = accounts(seller.id().tenant(), psp).isApart()
+                ? seller.plus(-seller.pending(), -seller.payable(), -seller.paidOut())
+                : seller;
         return plain.plus(apart.pending(), apart.payable(), apart.paidOut());
     }
 
     /** Changes the balances of a seller. Called by events only. */
-    public void credit(
-            Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
+    public void credit(Accounts accounts, String sellerId, long pending, long payable, long paidOut) {
         Seller.Id id = new Seller.Id(accounts.tenant(), sellerId);
         if (accounts.isApart()) {
             balances.put(balance(id, accounts.psp()).plus(pending, payable, paidOut));
@@ -195,16 +178,12 @@ public final class Books {
     }
 
     /** Moves money from the provider's account to {@code id}. Called by events only. */
-    void book(
-            ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
+    void book(ProviderTotal.Id id, Denomination money, long amount, Purpose purpose, Moment moment) {
         if (amount == 0) {
             return;
         }
-        ProviderTotal before =
-                totals.find(id)
-                        .orElse(
-                                new ProviderTotal(
-                                        id, accounts(id.tenant(), id.psp()).isApart(), money, 0));
+        ProviderTotal before = totals.find(id)
+                .orElse(new ProviderTotal(id, accounts(id.tenant(), id.psp()).isApart(), money, 0));
         totals.put(new ProviderTotal(id, before.isApart(), money, before.balance() + amount));
         state.ledger
                 .entry(before.accounts(), money, purpose, moment)
@@ -218,8 +197,7 @@ public final class Books {
      * @param disputed the sum of open disputes, in either set of accounts
      * @param claimedSequence the last event in which the provider took money from the seller
      */
-    public record ModeBalance(
-            Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence) {
+    public record ModeBalance(Id id, long pending, long payable, long paidOut, long disputed, long claimedSequence) {
         static final RecordTable<Id, ModeBalance> ROWS =
                 RecordTable.of("seller-mode-balances", Id.class, ModeBalance.class);
 
@@ -228,17 +206,11 @@ public final class Books {
 
         ModeBalance plus(long morePending, long morePayable, long morePaidOut) {
             return new ModeBalance(
-                    id,
-                    pending + morePending,
-                    payable + morePayable,
-                    paidOut + morePaidOut,
-                    disputed,
-                    claimedSequence);
+                    id, pending + morePending, payable + morePayable, paidOut + morePaidOut, disputed, claimedSequence);
         }
 
         ModeBalance claimed(long moreDisputed, long sequence) {
-            return new ModeBalance(
-                    id, pending, payable, paidOut, disputed + moreDisputed, sequence);
+            return new ModeBalance(id, pending, payable, paidOut, disputed + moreDisputed, sequence);
         }
     }
 }

@@ -44,12 +44,9 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         }
         long more = share.total() - old.total();
         new Income(state, payment, moment).withdraw(order, more, purpose);
-        Books.ModeBalance balance =
-                state.books.balance(new Seller.Id(id.tenant(), order.sellerId()), before.psp());
-        state.books.balances.put(
-                balance.claimed(
-                        share.disputed() - old.disputed(),
-                        more > 0 ? moment.sequence() : balance.claimedSequence()));
+        Books.ModeBalance balance = state.books.balance(new Seller.Id(id.tenant(), order.sellerId()), before.psp());
+        state.books.balances.put(balance.claimed(
+                share.disputed() - old.disputed(), more > 0 ? moment.sequence() : balance.claimedSequence()));
     }
 
     /** Gives the amount of a failed refund back to its order, or to the claims that wait for it. */
@@ -61,9 +58,8 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
         List<PaymentStanding.Share> shares = new ArrayList<>();
         for (int i = 0; i < payment.orders().size(); i++) {
             long failed = payment.orders().get(i).equals(order) ? refund.amount() : 0;
-            shares.add(
-                    new PaymentStanding.Share(
-                            before.share(i).claims(), before.share(i).failedRefunds() + failed));
+            shares.add(new PaymentStanding.Share(
+                    before.share(i).claims(), before.share(i).failedRefunds() + failed));
         }
         state.books.payments.put(before.with(before.claims(), List.copyOf(shares)));
         add(Claims.NONE, purpose);
@@ -82,22 +78,18 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
      */
     public void failCharge(String why, long atNanos) {
         Payment before = payment();
-        state.books.payments.put(
-                state.books.standing(before).with(new PaymentStanding.Failure(true, atNanos, "")));
+        state.books.payments.put(state.books.standing(before).with(new PaymentStanding.Failure(true, atNanos, "")));
         state.sessions
                 .find(id)
-                .ifPresent(
-                        session ->
-                                state.sessions.put(
-                                        session.with(session.step(), session.retry().done())));
+                .ifPresent(session -> state.sessions.put(
+                        session.with(session.step(), session.retry().done())));
         if (!before.isBooked()) {
             state.fail(before, why, moment);
             return;
         }
         add(new Claims(0, 0, before.amount(), 0), Purpose.of("failed charge", before));
         Payment.Status status = before.isPaid() ? Payment.Status.FAILED : before.status();
-        state.payments.put(
-                payment().with(status, new Payment.Attempt(moment.timeNanos(), why, Retry.NEVER)));
+        state.payments.put(payment().with(status, new Payment.Attempt(moment.timeNanos(), why, Retry.NEVER)));
         if (before.isPaid()) {
             state.announce(id.tenant(), id.paymentId(), WebhookEvents.PAYMENT_FAILED, moment);
         }
@@ -114,13 +106,9 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
     /** Adds a result to the attempts of the payment. */
     void note(String result) {
         Payment payment = payment();
-        state.payments.put(
-                payment.with(
-                        payment.status(),
-                        new Payment.Attempt(
-                                moment.timeNanos(),
-                                Payment.Attempt.shortened(result),
-                                Retry.NEVER)));
+        state.payments.put(payment.with(
+                payment.status(),
+                new Payment.Attempt(moment.timeNanos(), Payment.Attempt.shortened(result), Retry.NEVER)));
     }
 
     private void put(PaymentStanding before, PaymentStanding after, Purpose purpose) {
@@ -176,8 +164,9 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
 
         /** Gives back what was taken. More than that is a surplus, which only paid orders get. */
         private void release(int kind, long amount) {
-            long[] taken =
-                    Arrays.stream(shares).mapToLong(share -> Math.max(0, share[kind])).toArray();
+            long[] taken = Arrays.stream(shares)
+                    .mapToLong(share -> Math.max(0, share[kind]))
+                    .toArray();
             long back = Math.min(amount, sum(taken));
             spread(kind, back, taken, -1);
             if (payment.isPaid()) {
@@ -194,11 +183,10 @@ public record Claiming(Payments state, Payment.Id id, Moment moment) {
             long rest = amount;
             long weight = sum(weights);
             for (int order = 0; order < left.length && rest > 0; order++) {
-                long part =
-                        BigInteger.valueOf(rest)
-                                .multiply(BigInteger.valueOf(weights[order]))
-                                .divide(BigInteger.valueOf(weight))
-                                .longValueExact();
+                long part = BigInteger.valueOf(rest)
+                        .multiply(BigInteger.valueOf(weights[order]))
+                        .divide(BigInteger.valueOf(weight))
+                        .longValueExact();
                 shares[order][kind] += sign * part;
                 left[order] -= sign * part;
                 rest -= part;

@@ -17,13 +17,14 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
 
     /** Claims as clients see them. */
     public record Shown(
-            @Property(value = "The amount in open disputes.", example = "0.00") String disputed,
+            @Property(value = "The amount in open disputes.", example = "0.00")
+            String disputed,
+
             @Property(value = "The amount of lost disputes and failed charges.", example = "0.00")
-                    String chargedBack,
-            @Property(
-                            value = "The amount that reconciliations have added; may be negative.",
-                            example = "0.00")
-                    String correction) {}
+            String chargedBack,
+
+            @Property(value = "The amount that reconciliations have added; may be negative.", example = "0.00")
+            String correction) {}
 
     static Claims of(long[] kinds) {
         return new Claims(kinds[0], kinds[1], kinds[2], kinds[3]);
@@ -39,10 +40,7 @@ public record Claims(long refunded, long disputed, long lost, long corrected) {
 
     Claims plus(Claims more) {
         return new Claims(
-                refunded + more.refunded,
-                disputed + more.disputed,
-                lost + more.lost,
-                corrected + more.corrected);
+                refunded + more.refunded, disputed + more.disputed, lost + more.lost, corrected + more.corrected);
     }
 
     public Shown shown(Denomination money) {

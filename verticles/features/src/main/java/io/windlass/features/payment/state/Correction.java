@@ -20,12 +20,11 @@ public record Correction(Id id, long total, long sequence) {
     /** Names the subject of a correction. */
     public record Id(int tenant, String subject, String currency) {
         static Id of(Mismatch mismatch) {
-            String subject =
-                    switch (mismatch.kind()) {
-                        case LEDGER -> mismatch.reference();
-                        case DUPLICATE -> "duplicate " + mismatch.entry().name();
-                        default -> mismatch.entry().name();
-                    };
+            String subject = switch (mismatch.kind()) {
+                case LEDGER -> mismatch.reference();
+                case DUPLICATE -> "duplicate " + mismatch.entry().name();
+                default -> mismatch.entry().name();
+            };
             return new Id(mismatch.id().tenant(), subject, mismatch.money().code());
         }
     }
@@ -54,13 +53,9 @@ public record Correction(Id id, long total, long sequence) {
     public static Optional<Payment> unbookedPayment(Payments state, Mismatch mismatch) {
         return state.payments
                 .find(new Payment.Id(mismatch.id().tenant(), mismatch.reference()))
-                .filter(
-                        payment ->
-                                mismatch.kind() == Mismatch.Kind.STATUS && mismatch.wasUnbooked())
-                .filter(
-                        payment ->
-                                !payment.isBooked()
-                                        && !state.books.standing(payment).failure().isFailed());
+                .filter(payment -> mismatch.kind() == Mismatch.Kind.STATUS && mismatch.wasUnbooked())
+                .filter(payment -> !payment.isBooked()
+                        && !state.books.standing(payment).failure().isFailed());
     }
 
     /** Books the part of a difference that is still open. Called by events only. */
@@ -76,20 +71,26 @@ public record Correction(Id id, long total, long sequence) {
                     moment);
             return;
         }
-        long bookedSince =
-                mismatch.wasUnbooked()
-                        ? state.ours.find(mismatch.entry()).map(SettlementItem::signed).orElse(0L)
-                        : 0;
+        long bookedSince = mismatch.wasUnbooked()
+                ? state.ours.find(mismatch.entry()).map(SettlementItem::signed).orElse(0L)
+                : 0;
         long total = mismatch.difference() - bookedSince;
-        long corrected =
-                state.reconciliations.corrections.find(id).map(Correction::total).orElse(0L);
+        long corrected = state.reconciliations
+                .corrections
+                .find(id)
+                .map(Correction::total)
+                .orElse(0L);
         state.reconciliations.corrections.put(new Correction(id, total, moment.sequence()));
         move(state, mismatch, Ledger.PROVIDER + id.currency, total - corrected, moment);
     }
 
     /** Takes a correction of format 2 out of the differences. Called by events only. */
     static void release(Payments state, Id id, Denomination money, Purpose purpose, Moment moment) {
-        long total = state.reconciliations.corrections.find(id).map(Correction::total).orElse(0L);
+        long total = state.reconciliations
+                .corrections
+                .find(id)
+                .map(Correction::total)
+                .orElse(0L);
         if (total != 0) {
             state.reconciliations.corrections.put(new Correction(id, 0, moment.sequence()));
             state.ledger
@@ -99,8 +100,7 @@ public record Correction(Id id, long total, long sequence) {
     }
 
     /** Opens the accounts first: the file may have a currency that no seller uses. */
-    private static void move(
-            Payments state, Mismatch mismatch, String from, long amount, Moment moment) {
+    private static void move(Payments state, Mismatch mismatch, String from, long amount, Moment moment) {
         int tenant = mismatch.id().tenant();
         String to = Ledger.DIFFERENCES + mismatch.money().code();
         state.ledger.open(tenant, List.of(from, to), mismatch.money(), moment);

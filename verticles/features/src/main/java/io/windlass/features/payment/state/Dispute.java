@@ -20,16 +20,8 @@ import java.util.Optional;
  * @param retry the schedule of look-ups at Stripe, which end with its outcome
  */
 public record Dispute(
-        Id id,
-        String paymentId,
-        long amount,
-        Status status,
-        String reason,
-        long fee,
-        long sequence,
-        Retry retry) {
-    static final RecordTable<Id, Dispute> ROWS =
-            RecordTable.of("payment-disputes", Id.class, Dispute.class);
+        Id id, String paymentId, long amount, Status status, String reason, long fee, long sequence, Retry retry) {
+    static final RecordTable<Id, Dispute> ROWS = RecordTable.of("payment-disputes", Id.class, Dispute.class);
 
     /** The references in settlement files; the id of the payment follows. */
     public static final String WITHDRAWN = "dispute ";
@@ -41,8 +33,9 @@ public record Dispute(
     /** Names a dispute. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The provider's id of the dispute.", example = "dp_1")
-                    String disputeId) {}
+            String disputeId) {}
 
     /** The states of a dispute. It only ever moves to a later one: a bank may reverse a loss. */
     public enum Status implements StoredCode {
@@ -84,18 +77,30 @@ public record Dispute(
     /** A dispute as clients see it. */
     public record Shown(
             Id id,
-            @Property(value = "The payment.", example = "p-1") String paymentId,
-            @Property(value = "The orders of the payment.", example = "o-1") List<String> orderIds,
-            @Property(value = "The disputed amount.", example = "30.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The payment.", example = "p-1")
+            String paymentId,
+
+            @Property(value = "The orders of the payment.", example = "o-1")
+            List<String> orderIds,
+
+            @Property(value = "The disputed amount.", example = "30.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property("The status.") Status status,
+
             @Property(value = "The provider's word for the reason.", example = "fraudulent")
-                    String reason,
-            @Property(value = "The provider's fee.", example = "15.00") String fee,
-            @Property(
-                            value = "The time at which the node heard of it.",
-                            example = "2027-01-01T09:00:00.000000000Z")
-                    long createdAtNanos,
+            String reason,
+
+            @Property(value = "The provider's fee.", example = "15.00")
+            String fee,
+
+            @Property(value = "The time at which the node heard of it.", example = "2027-01-01T09:00:00.000000000Z")
+            long createdAtNanos,
+
             Psp.Shown psp)
             implements RecordDocument {}
 
@@ -123,10 +128,7 @@ public record Dispute(
     static boolean isNews(Payments state, Payment.Id payment, ProviderReport report) {
         return state.disputes
                 .find(new Id(payment.tenant(), report.providerId()))
-                .map(
-                        known ->
-                                known.payment().equals(payment)
-                                        && known.status.compareTo(report.disputeStatus()) < 0)
+                .map(known -> known.payment().equals(payment) && known.status.compareTo(report.disputeStatus()) < 0)
                 .orElse(report.amount() > 0);
     }
 
@@ -134,32 +136,19 @@ public record Dispute(
     static void take(Payments state, Payment payment, ProviderReport report, Moment moment) {
         Id id = new Id(payment.id().tenant(), report.providerId());
         Optional<Dispute> known = state.disputes.find(id);
-        Dispute before =
-                known.orElse(
-                        new Dispute(
-                                id,
-                                payment.id().paymentId(),
-                                report.amount(),
-                                Status.INQUIRY,
-                                report.reason(),
-                                0,
-                                moment.sequence(),
-                                Retry.now(moment.timeNanos())));
+        Dispute before = known.orElse(new Dispute(
+                id,
+                payment.id().paymentId(),
+                report.amount(),
+                Status.INQUIRY,
+                report.reason(),
+                0,
+                moment.sequence(),
+                Retry.now(moment.timeNanos())));
         Status status = report.disputeStatus();
-        long amount =
-                before.status.isChargeback() || report.amount() == 0
-                        ? before.amount
-                        : report.amount();
-        Dispute after =
-                new Dispute(
-                        id,
-                        before.paymentId,
-                        amount,
-                        status,
-                        before.reason,
-                        before.fee,
-                        before.sequence,
-                        before.retry);
+        long amount = before.status.isChargeback() || report.amount() == 0 ? before.amount : report.amount();
+        Dispute after = new Dispute(
+                id, before.paymentId, amount, status, before.reason, before.fee, before.sequence, before.retry);
         state.disputes.put(after.polled(state, moment));
         if (status.isChargeback() && !before.status.isChargeback()) {
             after.book(state, SettlementItem.Kind.REFUND, WITHDRAWN, moment);
@@ -190,8 +179,7 @@ public record Dispute(
     private void book(Payments state, SettlementItem.Kind kind, String prefix, Moment moment) {
         Denomination money = state.payments.find(payment()).orElseThrow().money();
         SettlementItem item =
-                SettlementItem.of(
-                        id.tenant(), kind, prefix + paymentId, money, amount, moment.timeNanos());
+                SettlementItem.of(id.tenant(), kind, prefix + paymentId, money, amount, moment.timeNanos());
         item.addTo(state.ours);
         new Adjustments(state, moment).release(item);
     }
@@ -200,16 +188,10 @@ public record Dispute(
      * A copy with the next look-up. A loss moves no money, so no balance transaction reports it.
      */
     public Dispute polled(Payments state, Moment moment) {
-        boolean isAwaited =
-                (status == Status.INQUIRY || status == Status.OPEN)
-                        && state.sessions.contains(payment());
-        Retry next =
-                isAwaited
-                        ? new Retry(
-                                retry.attempts() + 1,
-                                retry.firstNanos(),
-                                moment.timeNanos() + POLL_NANOS)
-                        : retry.done();
+        boolean isAwaited = (status == Status.INQUIRY || status == Status.OPEN) && state.sessions.contains(payment());
+        Retry next = isAwaited
+                ? new Retry(retry.attempts() + 1, retry.firstNanos(), moment.timeNanos() + POLL_NANOS)
+                : retry.done();
         return new Dispute(id, paymentId, amount, status, reason, fee, sequence, next);
     }
 

@@ -20,8 +20,7 @@ public final class FinishedRows {
      */
     public record ArchivedBalance(Ledger.Opened.Id id, long balance) {
         public static final RecordTable<Ledger.Opened.Id, ArchivedBalance> ROWS =
-                RecordTable.of(
-                        "payment-archived-balances", Ledger.Opened.Id.class, ArchivedBalance.class);
+                RecordTable.of("payment-archived-balances", Ledger.Opened.Id.class, ArchivedBalance.class);
     }
 
     FinishedRows(Payments state) {
@@ -32,29 +31,23 @@ public final class FinishedRows {
     /** The order of kinds, of their tables and of indexes is a disk format: only append. */
     void declare(int kept) {
         RecordArchive archive = state.archive();
-        BundleKind<Payment.Id, Payment> payments =
-                archive.add(state.payments, kept, (one, now) -> isFinished(one))
-                        .with(state.details)
-                        .with(state.books.payments)
-                        .with(state.sessions)
-                        .with(state.orderers)
-                        .with(state.sandboxCharges);
+        BundleKind<Payment.Id, Payment> payments = archive.add(state.payments, kept, (one, now) -> isFinished(one))
+                .with(state.details)
+                .with(state.books.payments)
+                .with(state.sessions)
+                .with(state.orderers)
+                .with(state.sandboxCharges);
         withEntries(payments, SettlementItem.Kind.CHARGE, "");
         withEntries(payments, SettlementItem.Kind.REFUND, Dispute.WITHDRAWN);
         withEntries(payments, SettlementItem.Kind.CHARGE, Dispute.REINSTATED);
         payments.onMove((one, sign) -> add(Position.of(one, state.books.standing(one)), sign));
         BundleKind<Refund.Id, Refund> refunds =
-                archive.add(state.refunds, kept, (one, now) -> isFinished(one))
-                        .with(state.books.refunds);
+                archive.add(state.refunds, kept, (one, now) -> isFinished(one)).with(state.books.refunds);
         for (Records<SettlementItem.Id, SettlementItem> book : List.of(state.ours, state.sandbox)) {
             refunds.with(
                     book,
-                    id ->
-                            SettlementItem.Id.of(
-                                    id.tenant(), SettlementItem.Kind.REFUND, id.refundId()),
-                    id ->
-                            behind(id, SettlementItem.Kind.REFUND, "")
-                                    .map(rest -> new Refund.Id(id.tenant(), rest)));
+                    id -> SettlementItem.Id.of(id.tenant(), SettlementItem.Kind.REFUND, id.refundId()),
+                    id -> behind(id, SettlementItem.Kind.REFUND, "").map(rest -> new Refund.Id(id.tenant(), rest)));
         }
         archive.add(state.payouts, kept, (one, now) -> isFinished(one))
                 .with(state.books.payouts)
@@ -83,8 +76,7 @@ public final class FinishedRows {
     }
 
     /** Adds the entries in both books whose reference is {@code prefix} and the payment's id. */
-    private void withEntries(
-            BundleKind<Payment.Id, Payment> payments, SettlementItem.Kind kind, String prefix) {
+    private void withEntries(BundleKind<Payment.Id, Payment> payments, SettlementItem.Kind kind, String prefix) {
         for (Records<SettlementItem.Id, SettlementItem> book : List.of(state.ours, state.sandbox)) {
             payments.with(
                     book,
@@ -94,12 +86,9 @@ public final class FinishedRows {
     }
 
     /** The rest of an entry's reference, if the entry has this kind and prefix. */
-    private static Optional<String> behind(
-            SettlementItem.Id id, SettlementItem.Kind kind, String prefix) {
+    private static Optional<String> behind(SettlementItem.Id id, SettlementItem.Kind kind, String prefix) {
         String start = SettlementItem.Id.of(id.tenant(), kind, prefix).name();
-        return id.name().startsWith(start)
-                ? Optional.of(id.name().substring(start.length()))
-                : Optional.empty();
+        return id.name().startsWith(start) ? Optional.of(id.name().substring(start.length())) : Optional.empty();
     }
 
     /** Until a tenant's books are open for Stripe, its sessions in memory say that they must be. */
@@ -110,10 +99,7 @@ public final class FinishedRows {
                 && state.sandboxCharge(id).queued().isEmpty()
                 && state.sessions
                         .find(id)
-                        .map(
-                                session ->
-                                        session.retry().isOver()
-                                                && !state.books.lacks(id.tenant(), Psp.STRIPE_TEST))
+                        .map(session -> session.retry().isOver() && !state.books.lacks(id.tenant(), Psp.STRIPE_TEST))
                         .orElse(true);
     }
 
@@ -125,23 +111,23 @@ public final class FinishedRows {
     private boolean isFinished(Payout payout) {
         return payout.status() != Payout.Status.PROCESSING
                 && !payout.isStuck(state)
-                && state.transfers.find(payout.id()).map(one -> one.retry().isOver()).orElse(true);
+                && state.transfers
+                        .find(payout.id())
+                        .map(one -> one.retry().isOver())
+                        .orElse(true);
     }
 
     private Position position(Payout payout) {
-        return Position.of(payout, state.books.standing(payout.id()), state.seller(payout).money());
+        return Position.of(
+                payout, state.books.standing(payout.id()), state.seller(payout).money());
     }
 
     private void add(Position position, int sign) {
         Accounts accounts = position.accounts();
-        position.balances()
-                .forEach(
-                        (account, amount) -> {
-                            Ledger.Opened.Id id =
-                                    new Ledger.Opened.Id(accounts.tenant(), accounts.name(account));
-                            long before =
-                                    balances.find(id).map(ArchivedBalance::balance).orElse(0L);
-                            balances.put(new ArchivedBalance(id, before + sign * amount));
-                        });
+        position.balances().forEach((account, amount) -> {
+            Ledger.Opened.Id id = new Ledger.Opened.Id(accounts.tenant(), accounts.name(account));
+            long before = balances.find(id).map(ArchivedBalance::balance).orElse(0L);
+            balances.put(new ArchivedBalance(id, before + sign * amount));
+        });
     }
 }

@@ -12,16 +12,13 @@ public record Income(Payments state, Payment payment, Moment moment) {
      * @param how the result to record in the attempts
      */
     public void take(String how) {
-        state.ours.put(
-                SettlementItem.of(
-                        payment.id().tenant(),
-                        SettlementItem.Kind.CHARGE,
-                        payment.id().paymentId(),
-                        payment.money(),
-                        payment.amount(),
-                        payment.checkout().isCharged()
-                                ? payment.checkout().chargedAtNanos()
-                                : moment.timeNanos()));
+        state.ours.put(SettlementItem.of(
+                payment.id().tenant(),
+                SettlementItem.Kind.CHARGE,
+                payment.id().paymentId(),
+                payment.money(),
+                payment.amount(),
+                payment.checkout().isCharged() ? payment.checkout().chargedAtNanos() : moment.timeNanos()));
         if (payment.isOpen()) {
             keep(how);
         } else {
@@ -31,19 +28,15 @@ public record Income(Payments state, Payment payment, Moment moment) {
     }
 
     private void keep(String how) {
-        state.payments.put(
-                payment.with(Status.SUCCEEDED, moment.timeNanos(), how, payment.retry().done()));
+        state.payments.put(payment.with(
+                Status.SUCCEEDED, moment.timeNanos(), how, payment.retry().done()));
         Accounts accounts = accounts();
         for (Order order : payment.orders()) {
             state.books.credit(accounts, order.sellerId(), order.amount(), 0, 0);
             entry(accounts, Purpose.of("charge", payment), order)
                     .move(provider(), Ledger.PENDING + order.sellerId(), order.amount());
         }
-        state.announce(
-                payment.id().tenant(),
-                payment.id().paymentId(),
-                WebhookEvents.PAYMENT_SUCCEEDED,
-                moment);
+        state.announce(payment.id().tenant(), payment.id().paymentId(), WebhookEvents.PAYMENT_SUCCEEDED, moment);
         state.tell(payment.id(), PaymentOutcome.News.PAID, moment);
     }
 
@@ -51,25 +44,18 @@ public record Income(Payments state, Payment payment, Moment moment) {
         Payment ended = payment;
         Accounts accounts = accounts();
         Refund refund =
-                new Refund(
-                        freeId("late-" + moment.sequence()),
-                        payment.id().paymentId(),
-                        "",
-                        payment.amount());
+                new Refund(freeId("late-" + moment.sequence()), payment.id().paymentId(), "", payment.amount());
         for (Order order : payment.orders()) {
             String pending = Ledger.PENDING + order.sellerId();
             ended = ended.with(order.refunded(order.amount()));
-            entry(accounts, Purpose.of("late charge", payment), order)
-                    .move(provider(), pending, order.amount());
-            entry(accounts, refund.purpose("refund"), order)
-                    .move(pending, provider(), order.amount());
+            entry(accounts, Purpose.of("late charge", payment), order).move(provider(), pending, order.amount());
+            entry(accounts, refund.purpose("refund"), order).move(pending, provider(), order.amount());
         }
-        state.payments.put(
-                ended.with(
-                        payment.status(),
-                        moment.timeNanos(),
-                        "paid after its end: the buyer gets it back",
-                        payment.retry().done()));
+        state.payments.put(ended.with(
+                payment.status(),
+                moment.timeNanos(),
+                "paid after its end: the buyer gets it back",
+                payment.retry().done()));
         new Refunds(state, moment).request(refund, RefundStanding.Origin.LATE_CHARGE);
     }
 
@@ -94,8 +80,7 @@ public record Income(Payments state, Payment payment, Moment moment) {
             withdraw(order, refund.amount(), refund.purpose("refund"));
             new Refunds(state, moment).request(refund, RefundStanding.Origin.REQUEST);
         } else {
-            new Claiming(state, payment.id(), moment)
-                    .owe(-refund.amount(), refund.purpose("refund"));
+            new Claiming(state, payment.id(), moment).owe(-refund.amount(), refund.purpose("refund"));
             new Refunds(state, moment).request(refund, RefundStanding.Origin.LATE_CHARGE);
         }
     }

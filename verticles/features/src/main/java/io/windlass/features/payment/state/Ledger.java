@@ -48,8 +48,7 @@ public final class Ledger {
 
     /** Refused transfers are retried without end. */
     private static final Retry.Plan PLAN =
-            new Retry.Plan(
-                    5_000_000_000L, 3_600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+            new Retry.Plan(5_000_000_000L, 3_600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
 
     private final Records<PendingTransfer.Id, PendingTransfer> postings;
     private final Records<Opened.Id, Opened> opened;
@@ -59,8 +58,7 @@ public final class Ledger {
 
     /** An account that was opened by its first transfer; its name lacks {@link #PREFIX}. */
     public record Opened(Id id, Denomination money) {
-        public static final RecordTable<Id, Opened> ROWS =
-                RecordTable.of("payment-accounts", Id.class, Opened.class);
+        public static final RecordTable<Id, Opened> ROWS = RecordTable.of("payment-accounts", Id.class, Opened.class);
 
         /** Names an account. */
         public record Id(int tenant, String account) {}
@@ -72,11 +70,7 @@ public final class Ledger {
                 RecordTable.of("payment-purposes", PendingTransfer.Id.class, Explained.class);
     }
 
-    Ledger(
-            TableSource source,
-            Records<PendingTransfer.Id, PendingTransfer> postings,
-            Channels channels,
-            Books books) {
+    Ledger(TableSource source, Records<PendingTransfer.Id, PendingTransfer> postings, Channels channels, Books books) {
         this.postings = postings;
         this.opened = Opened.ROWS.in(source);
         this.purposes = Explained.ROWS.in(source);
@@ -88,20 +82,13 @@ public final class Ledger {
     public static List<String> accounts(Seller seller) {
         String code = seller.money().code();
         String id = seller.id().sellerId();
-        return List.of(
-                PENDING + id,
-                PAYABLE + id,
-                PROVIDER + code,
-                FEES + code,
-                BANK + code,
-                DIFFERENCES + code);
+        return List.of(PENDING + id, PAYABLE + id, PROVIDER + code, FEES + code, BANK + code, DIFFERENCES + code);
     }
 
     /** Opens the accounts that do not exist yet. */
     public void open(int tenant, List<String> accounts, Denomination money, Moment moment) {
         for (String account : accounts) {
-            new AccountOrder(tenant, party(account, moment), money.currency())
-                    .send(channels, moment);
+            new AccountOrder(tenant, party(account, moment), money.currency()).send(channels, moment);
         }
     }
 
@@ -114,10 +101,7 @@ public final class Ledger {
     void move(Position position, Accounts to, Purpose purpose, Moment moment) {
         Accounts from = position.accounts();
         Entry entry = entry(from, position.money(), purpose, moment);
-        position.balances()
-                .forEach(
-                        (account, amount) ->
-                                entry.post(from.name(account), to.name(account), amount));
+        position.balances().forEach((account, amount) -> entry.post(from.name(account), to.name(account), amount));
     }
 
     /** Transfers with one purpose. Those of an event are numbered from 0. */
@@ -189,9 +173,7 @@ public final class Ledger {
         /** The plain accounts of a seller were opened with it. */
         private void openOnce(String account) {
             Opened.Id id = new Opened.Id(accounts.tenant(), account);
-            if (!account.startsWith(PENDING)
-                    && !account.startsWith(PAYABLE)
-                    && !opened.contains(id)) {
+            if (!account.startsWith(PENDING) && !account.startsWith(PAYABLE) && !opened.contains(id)) {
                 opened.put(new Opened(id, money));
                 open(accounts.tenant(), List.of(account), money, moment);
             }

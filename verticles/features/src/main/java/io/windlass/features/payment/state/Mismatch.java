@@ -25,8 +25,7 @@ public record Mismatch(
         long difference,
         Denomination money,
         String resolution) {
-    static final RecordTable<Id, Mismatch> ROWS =
-            RecordTable.of("payment-mismatches", Id.class, Mismatch.class);
+    static final RecordTable<Id, Mismatch> ROWS = RecordTable.of("payment-mismatches", Id.class, Mismatch.class);
 
     /** Ends {@code theirs} if the provider reports a failure. */
     public static final String FAILED = " failed";
@@ -34,9 +33,12 @@ public record Mismatch(
     /** Names a mismatch. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The reconciliation.", example = "sandbox-2027-01-01-17")
-                    String reconciliationId,
-            @Property(value = "The mismatch, from 1.", example = "1") long mismatchId) {}
+            String reconciliationId,
+
+            @Property(value = "The mismatch, from 1.", example = "1")
+            long mismatchId) {}
 
     /** The kinds of difference. */
     public enum Kind implements StoredCode {
@@ -97,12 +99,7 @@ public record Mismatch(
 
     /** A mismatch that gets its id when it is stored. */
     public static Mismatch found(
-            Kind kind,
-            String reference,
-            String ours,
-            String theirs,
-            long difference,
-            Denomination money) {
+            Kind kind, String reference, String ours, String theirs, long difference, Denomination money) {
         return new Mismatch(new Id(0, "", 0), kind, reference, ours, theirs, difference, money, "");
     }
 
@@ -112,9 +109,7 @@ public record Mismatch(
     }
 
     SettlementItem.Kind entryKind() {
-        return ours.startsWith("-") || theirs.startsWith("-")
-                ? SettlementItem.Kind.REFUND
-                : SettlementItem.Kind.CHARGE;
+        return ours.startsWith("-") || theirs.startsWith("-") ? SettlementItem.Kind.REFUND : SettlementItem.Kind.CHARGE;
     }
 
     /** The signed minor units of the entry at the provider; 0 if it is missing or has failed. */

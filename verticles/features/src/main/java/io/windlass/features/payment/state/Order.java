@@ -16,18 +16,14 @@ import java.util.Optional;
  * @param rate the seller's fee rate at delivery, in hundredths of a percent
  */
 public record Order(
-        String orderId,
-        String sellerId,
-        long amount,
-        long refunded,
-        boolean isDelivered,
-        long fee,
-        int rate) {
+        String orderId, String sellerId, long amount, long refunded, boolean isDelivered, long fee, int rate) {
 
     /** Names an order. */
     public record Id(
             @Tenant int tenant,
-            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId) {}
+
+            @Property(value = "The order.", example = "o-1", code = "invalid-id")
+            String orderId) {}
 
     /** The payment that an order belongs to. */
     public record Place(Id id, String paymentId) {
@@ -35,17 +31,22 @@ public record Order(
             return new Payment.Id(id.tenant(), paymentId);
         }
 
-        static final RecordTable<Id, Place> ROWS =
-                RecordTable.of("payment-orders", Id.class, Place.class);
+        static final RecordTable<Id, Place> ROWS = RecordTable.of("payment-orders", Id.class, Place.class);
     }
 
     /** An order as a request has it. */
     public record Wanted(
-            @Property(value = "The order.", example = "o-1", code = "invalid-id") String orderId,
-            @Property(value = "The seller.", example = "s1", code = "invalid-id") String sellerId,
+            @Property(value = "The order.", example = "o-1", code = "invalid-id")
+            String orderId,
+
+            @Property(value = "The seller.", example = "s1", code = "invalid-id")
+            String sellerId,
+
             @Property(value = "The amount.", example = "30.00", type = AmountType.class)
-                    String amount,
-            @Property(value = "The currency of the seller.", example = "USD") String currency) {
+            String amount,
+
+            @Property(value = "The currency of the seller.", example = "USD")
+            String currency) {
         /** The row of this order, whose amount has been checked. */
         public Order in(Denomination money) {
             long units = ((Read.Good<Long>) money.units("amount", amount)).value();
@@ -57,17 +58,23 @@ public record Order(
     public record Shown(
             @Property(value = "The order.", example = "o-1") String orderId,
             @Property(value = "The seller.", example = "s1") String sellerId,
-            @Property(value = "The amount.", example = "30.00") String amount,
-            @Property(
-                            value = "OPEN, PAID, DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.",
-                            example = "PAID")
-                    String status,
-            @Property(value = "The refunded amount.", example = "0.00") String refunded,
+
+            @Property(value = "The amount.", example = "30.00")
+            String amount,
+
+            @Property(value = "OPEN, PAID, DELIVERED, REFUNDED, DISPUTED or CHARGED_BACK.", example = "PAID")
+            String status,
+
+            @Property(value = "The refunded amount.", example = "0.00")
+            String refunded,
+
             @Property(value = "The sum of its failed refunds.", example = "0.00")
-                    String refundsFailed,
+            String refundsFailed,
+
             Claims.Shown claims,
+
             @Property(value = "The goods in words.", example = "A book", omitted = true)
-                    Optional<String> description) {}
+            Optional<String> description) {}
 
     public long left() {
         return amount - refunded;
@@ -95,7 +102,6 @@ public record Order(
 
     /** The order after its delivery. */
     public Order delivered(int newRate) {
-        return new Order(
-                orderId, sellerId, amount, refunded, true, Seller.fee(left(), newRate), newRate);
+        return new Order(orderId, sellerId, amount, refunded, true, Seller.fee(left(), newRate), newRate);
     }
 }

@@ -22,7 +22,6 @@ public record Orderer(Payment.Id id, int from, int answer, String subject) {
 
     void tellLater(Channels channels, Moment moment, News news, long amount, String refundId) {
         String about = refundId.isEmpty() ? subject : subject + "\n" + refundId;
-        new PaymentOutcome(about, news, 0, amount)
-                .send(channels, moment, from, answer + PaymentOutcome.LATER);
+        new PaymentOutcome(about, news, 0, amount).send(channels, moment, from, answer + PaymentOutcome.LATER);
     }
 }

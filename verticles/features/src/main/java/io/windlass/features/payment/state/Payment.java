@@ -32,24 +32,25 @@ public record Payment(
     /** The number of attempts that are kept, the newest ones. */
     static final int ATTEMPTS_MAX = 20;
 
-    public static final RecordTable<Id, Payment> ROWS =
-            RecordTable.of("payments", Id.class, Payment.class);
+    public static final RecordTable<Id, Payment> ROWS = RecordTable.of("payments", Id.class, Payment.class);
 
     /** Names a payment. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The payment.", example = "p-1", code = "invalid-id")
-                    String paymentId) {}
+            String paymentId) {}
 
     /** The person who pays. */
     public record Buyer(
             @Property(value = "The buyer.", example = "u1") String buyer,
+
             @Property(
-                            value = "The URL that the buyer returns to.",
-                            example = "https://shop.example/thanks",
-                            max = PaymentSettings.URL_CHARS_MAX,
-                            pattern = PaymentSettings.URL_PATTERN)
-                    String returnUrl) {}
+                    value = "The URL that the buyer returns to.",
+                    example = "https://shop.example/thanks",
+                    max = PaymentSettings.URL_CHARS_MAX,
+                    pattern = PaymentSettings.URL_PATTERN)
+            String returnUrl) {}
 
     /**
      * The page where a payment is made.
@@ -73,8 +74,12 @@ public record Payment(
 
     /** One result in the history of a payment. */
     public record Attempt(
-            @Property(value = "The time.", example = "2027-01-01T09:00:00Z") long timeNanos,
-            @Property(value = "The result.", example = "declined") String result,
+            @Property(value = "The time.", example = "2027-01-01T09:00:00Z")
+            long timeNanos,
+
+            @Property(value = "The result.", example = "declined")
+            String result,
+
             long retryAtNanos) {
         private static final int RESULT_CHARS_MAX = 80;
 
@@ -122,29 +127,43 @@ public record Payment(
 
     /** An attempt as clients see it. */
     record ShownAttempt(
-            @Property(value = "The time.", example = "2027-01-01T09:00:00Z") String time,
-            @Property(value = "The result.", example = "declined") String result,
+            @Property(value = "The time.", example = "2027-01-01T09:00:00Z")
+            String time,
+
+            @Property(value = "The result.", example = "declined")
+            String result,
+
             @Property(value = "The time of the next attempt.", example = "2027-01-01T09:00:02Z")
-                    Optional<String> retryAt) {}
+            Optional<String> retryAt) {}
 
     /** A payment as clients see it. */
     public record Shown(
             Id id,
             @Property("The status.") Status status,
-            @Property(value = "The sum of its orders.", example = "30.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The sum of its orders.", example = "30.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "The buyer.", example = "u1") String buyer,
-            @Property(
-                            value = "The URL of the checkout page.",
-                            example = "http://localhost:8080/sandbox")
-                    String checkoutUrl,
+
+            @Property(value = "The URL of the checkout page.", example = "http://localhost:8080/sandbox")
+            String checkoutUrl,
+
             @Property(value = "The expiry of that page.", example = "2027-01-01T10:00:00Z")
-                    String expiresAt,
-            @Property(value = "The refunded amount.", example = "0.00") String refunded,
+            String expiresAt,
+
+            @Property(value = "The refunded amount.", example = "0.00")
+            String refunded,
+
             @Property("The orders.") List<Order.Shown> orders,
             @Property("The latest results, oldest first.") List<ShownAttempt> attempts,
             PaymentView.More more,
-            @Property(value = "The log position of this answer.", example = "1:17") String position)
+
+            @Property(value = "The log position of this answer.", example = "1:17")
+            String position)
             implements RecordDocument {
         /** A copy without its lists and its metadata, which can be long. */
         public Shown summary() {
@@ -204,10 +223,9 @@ public record Payment(
     }
 
     public Payment with(Order changed) {
-        List<Order> all =
-                orders.stream()
-                        .map(one -> one.orderId().equals(changed.orderId()) ? changed : one)
-                        .toList();
+        List<Order> all = orders.stream()
+                .map(one -> one.orderId().equals(changed.orderId()) ? changed : one)
+                .toList();
         return new Payment(id, buyer, money, status, checkout, all, attempts, retry);
     }
 
@@ -229,14 +247,6 @@ public record Payment(
         List<Attempt> all = new ArrayList<>(attempts);
         all.add(attempt);
         int first = Math.max(0, all.size() - ATTEMPTS_MAX);
-        return new Payment(
-                id,
-                buyer,
-                money,
-                now,
-                checkout,
-                orders,
-                List.copyOf(all.subList(first, all.size())),
-                next);
+        return new Payment(id, buyer, money, now, checkout, orders, List.copyOf(all.subList(first, all.size())), next);
     }
 }

@@ -15,7 +15,10 @@ public record PaymentDetails(
         Payment.Id id,
         @Property(value = "", max = DESCRIPTION_MAX) String description,
         Labels metadata,
-        @Property(value = "", max = PaymentSettings.URL_CHARS_MAX) String cancelUrl,
+
+        @Property(value = "", max = PaymentSettings.URL_CHARS_MAX)
+        String cancelUrl,
+
         @Property(value = "", max = Payment.ORDERS_MAX) List<String> orderDescriptions) {
     static final RecordTable<Payment.Id, PaymentDetails> ROWS =
             RecordTable.of("payment-details", Payment.Id.class, PaymentDetails.class);

@@ -63,8 +63,7 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
     }
 
     /** A command of the ordering feature, which payments write but never decide. */
-    private record Telling(int type, Arrival arrival, PaymentOutcome outcome)
-            implements Command<Payments> {
+    private record Telling(int type, Arrival arrival, PaymentOutcome outcome) implements Command<Payments> {
         @Override
         public void write(Sink sink) {
             arrival.write(sink);
@@ -84,8 +83,7 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
 
     /** The id that was ordered for the refund that later news are about; empty for other news. */
     public String refundId() {
-        return subject.substring(Math.min(subject.length(), key().length() + 1))
-                .replaceFirst("\\++$", "");
+        return subject.substring(Math.min(subject.length(), key().length() + 1)).replaceFirst("\\++$", "");
     }
 
     /** The reason of a refusal; empty for other outcomes. */
@@ -107,7 +105,6 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
 
     /** Reads the wire form. */
     public static PaymentOutcome read(Source source) {
-        return new PaymentOutcome(
-                source.text(), CODES.get(source.u8()), source.u16(), source.u64());
+        return new PaymentOutcome(source.text(), CODES.get(source.u8()), source.u16(), source.u64());
     }
 }

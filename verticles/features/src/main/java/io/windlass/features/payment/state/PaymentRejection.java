@@ -14,8 +14,7 @@ public enum PaymentRejection implements Rejection {
     MISMATCH_NOT_FOUND(1_706, 404, Retry.NEVER, "There is no such mismatch"),
     RECONCILIATION_NOT_FOUND(1_707, 404, Retry.NEVER, "There is no such reconciliation"),
     INVALID_SIGNATURE(1_708, 403, Retry.NEVER, "The webhook signature is invalid"),
-    SELLER_EXISTS_DIFFERENT(
-            1_709, 409, Retry.NEVER, "The seller already exists with a different currency"),
+    SELLER_EXISTS_DIFFERENT(1_709, 409, Retry.NEVER, "The seller already exists with a different currency"),
     PAYMENT_EXISTS_DIFFERENT(1_710, 409, Retry.NEVER, "The id belongs to another payment"),
     REFUND_EXISTS_DIFFERENT(1_711, 409, Retry.NEVER, "The id belongs to another refund"),
     PAYOUT_EXISTS_DIFFERENT(1_712, 409, Retry.NEVER, "The id belongs to another payout"),
@@ -23,8 +22,7 @@ public enum PaymentRejection implements Rejection {
     CURRENCY_MISMATCH(1_714, 422, Retry.NEVER, "The currency differs from that of the seller"),
     PAYMENT_NOT_PAID(1_715, 422, Retry.LATER, "The buyer has not paid"),
     PAYMENT_NOT_OPEN(1_716, 422, Retry.NEVER, "The payment is already final or is being charged"),
-    REFUND_TOO_LARGE(
-            1_717, 422, Retry.NEW_ID, "The refund exceeds the refundable amount of the order"),
+    REFUND_TOO_LARGE(1_717, 422, Retry.NEW_ID, "The refund exceeds the refundable amount of the order"),
     INSUFFICIENT_BALANCE(1_718, 422, Retry.LATER, "The payout exceeds the payable balance"),
     SELLER_FULL(1_719, 422, Retry.LATER, "The seller's balance is at its limit: make a payout"),
     AMOUNT_TOO_LARGE(1_720, 422, Retry.NEVER, "The amount is too large for a payment"),
@@ -37,10 +35,7 @@ public enum PaymentRejection implements Rejection {
     SANDBOX_OFF(1_727, 409, Retry.NEVER, "The sandbox is not the payment provider"),
     PAYMENT_DISPUTED(1_728, 422, Retry.LATER, "A dispute has taken the money of this refund"),
     SELLER_HAS_NO_ACCOUNT(
-            1_729,
-            422,
-            Retry.NEVER,
-            "The seller has no stripe_account: set one, or pay by hand and send manual"),
+            1_729, 422, Retry.NEVER, "The seller has no stripe_account: set one, or pay by hand and send manual"),
     DISPUTE_NOT_FOUND(1_730, 404, Retry.NEVER, "There is no dispute with this id"),
     SIMULATION_IMPOSSIBLE(1_731, 409, Retry.NEVER, "This cannot happen to the payment now"),
     SELLER_CLOSED(1_732, 422, Retry.NEVER, "The seller is closed and takes no new payments");

@@ -94,13 +94,7 @@ public record PaymentSettings(
 
     /** Settings for tools that only read data; their tokens are not random. */
     public static PaymentSettings none() {
-        return new PaymentSettings(
-                () -> "http://localhost:8080",
-                "",
-                Set.of(),
-                Stripe.NONE,
-                Optional.empty(),
-                () -> 7);
+        return new PaymentSettings(() -> "http://localhost:8080", "", Set.of(), Stripe.NONE, Optional.empty(), () -> 7);
     }
 
     /**
@@ -129,9 +123,7 @@ public record PaymentSettings(
 
     /** The address of a buyer's page. */
     public String page(String token, boolean isStripe) {
-        return origin.get()
-                + (isStripe || psp() == Psp.NONE ? "/checkout/" : "/sandbox/checkout/")
-                + token;
+        return origin.get() + (isStripe || psp() == Psp.NONE ? "/checkout/" : "/sandbox/checkout/") + token;
     }
 
     /** 128 random bits. */

@@ -38,8 +38,7 @@ public record PaymentStanding(
     public record Failure(boolean isFailed, long atNanos, String doubtedCharge) {}
 
     public static PaymentStanding of(Payment.Id id, Accounts accounts) {
-        return new PaymentStanding(
-                id, accounts, Claims.NONE, List.of(), 0, 0, new Failure(false, 0, ""));
+        return new PaymentStanding(id, accounts, Claims.NONE, List.of(), 0, 0, new Failure(false, 0, ""));
     }
 
     public Psp psp() {
@@ -66,7 +65,8 @@ public record PaymentStanding(
     public long refunded(Payment payment, int index) {
         Order order = payment.orders().get(index);
         Claims borne = share(index).claims;
-        long before = payment.orders().stream().limit(index).mapToLong(Order::amount).sum();
+        long before =
+                payment.orders().stream().limit(index).mapToLong(Order::amount).sum();
         long owed = Math.min(order.amount(), Math.max(0, unreturned - claims.refunded() - before));
         return order.refunded() - borne.total() + borne.refunded() - owed;
     }
@@ -80,8 +80,7 @@ public record PaymentStanding(
     }
 
     PaymentStanding plus(long moreUnreturned, long moreFee) {
-        return new PaymentStanding(
-                id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure);
+        return new PaymentStanding(id, accounts, claims, shares, unreturned + moreUnreturned, fee + moreFee, failure);
     }
 
     PaymentStanding with(Failure other) {

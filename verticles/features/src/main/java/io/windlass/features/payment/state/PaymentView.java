@@ -15,18 +15,19 @@ public final class PaymentView {
     public record More(
             Psp.Shown psp,
             Claims.Shown claims,
-            @Property(
-                            value = "The provider's fees, if they are in this currency.",
-                            example = "1.17")
-                    String providerFee,
+
+            @Property(value = "The provider's fees, if they are in this currency.", example = "1.17")
+            String providerFee,
+
             @Property(value = "The purchase in words.", example = "Two books", omitted = true)
-                    Optional<String> description,
+            Optional<String> description,
+
             @Property(
-                            value = "Your own strings.",
-                            example = "{\"cart\":\"c-1\"}",
-                            type = Labels.LabelsType.class,
-                            omitted = true)
-                    Optional<Labels> metadata) {
+                    value = "Your own strings.",
+                    example = "{\"cart\":\"c-1\"}",
+                    type = Labels.LabelsType.class,
+                    omitted = true)
+            Optional<Labels> metadata) {
         More withoutMetadata() {
             return new More(psp, claims, providerFee, description, Optional.empty());
         }
@@ -62,8 +63,7 @@ public final class PaymentView {
     }
 
     /** The order at {@code index} as clients see it. */
-    public static Order.Shown order(
-            Payment payment, int index, PaymentStanding standing, PaymentDetails details) {
+    public static Order.Shown order(Payment payment, int index, PaymentStanding standing, PaymentDetails details) {
         Order order = payment.orders().get(index);
         PaymentStanding.Share share = standing.share(index);
         return new Order.Shown(

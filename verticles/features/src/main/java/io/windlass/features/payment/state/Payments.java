@@ -30,46 +30,45 @@ public final class Payments implements ChannelState, ArchiveState {
     public static final ChannelTables CHANNELS = new ChannelTables("payment", SYSTEM, 2);
     public static final ArchiveTables ARCHIVE = new ArchiveTables("payment", SYSTEM);
 
-    public static final List<RowType<?>> TABLES =
-            Stream.<List<? extends RowType<?>>>of(
-                            List.of(
-                                    Seller.ROWS,
-                                    Payment.ROWS,
-                                    Order.Place.ROWS,
-                                    Page.ROWS,
-                                    PendingTransfer.ROWS,
-                                    PendingWebhook.ROWS,
-                                    Refund.ROWS,
-                                    Payout.ROWS,
-                                    SettlementItem.OURS,
-                                    SettlementItem.SANDBOX,
-                                    Reconciliations.Kept.ROWS,
-                                    Mismatch.ROWS,
-                                    Orderer.ROWS,
-                                    StripeSession.ROWS,
-                                    StripeSession.Refunding.ROWS,
-                                    StripeTransfer.ROWS,
-                                    StripeTransfer.Destination.ROWS,
-                                    RiskRules.ROWS,
-                                    RiskReview.ROWS,
-                                    Risks.Velocity.ROWS,
-                                    Reconciliation.ROWS,
-                                    Correction.ROWS,
-                                    Reconciliations.LastNight.ROWS),
-                            CHANNELS.all(),
-                            ARCHIVE.all(),
-                            Books.TABLES,
-                            Ledger.TABLES,
-                            StripeTables.TABLES,
-                            List.of(
-                                    PaymentDetails.ROWS,
-                                    Seller.Closed.ROWS,
-                                    Dispute.ROWS,
-                                    SandboxCharge.ROWS,
-                                    Adjustments.Adjustment.ROWS,
-                                    FinishedRows.ArchivedBalance.ROWS))
-                    .<RowType<?>>flatMap(List::stream)
-                    .toList();
+    public static final List<RowType<?>> TABLES = Stream.<List<? extends RowType<?>>>of(
+                    List.of(
+                            Seller.ROWS,
+                            Payment.ROWS,
+                            Order.Place.ROWS,
+                            Page.ROWS,
+                            PendingTransfer.ROWS,
+                            PendingWebhook.ROWS,
+                            Refund.ROWS,
+                            Payout.ROWS,
+                            SettlementItem.OURS,
+                            SettlementItem.SANDBOX,
+                            Reconciliations.Kept.ROWS,
+                            Mismatch.ROWS,
+                            Orderer.ROWS,
+                            StripeSession.ROWS,
+                            StripeSession.Refunding.ROWS,
+                            StripeTransfer.ROWS,
+                            StripeTransfer.Destination.ROWS,
+                            RiskRules.ROWS,
+                            RiskReview.ROWS,
+                            Risks.Velocity.ROWS,
+                            Reconciliation.ROWS,
+                            Correction.ROWS,
+                            Reconciliations.LastNight.ROWS),
+                    CHANNELS.all(),
+                    ARCHIVE.all(),
+                    Books.TABLES,
+                    Ledger.TABLES,
+                    StripeTables.TABLES,
+                    List.of(
+                            PaymentDetails.ROWS,
+                            Seller.Closed.ROWS,
+                            Dispute.ROWS,
+                            SandboxCharge.ROWS,
+                            Adjustments.Adjustment.ROWS,
+                            FinishedRows.ArchivedBalance.ROWS))
+            .<RowType<?>>flatMap(List::stream)
+            .toList();
 
     public final Records<Seller.Id, Seller> sellers;
     public final Records<Seller.Id, Seller.Closed> closedSellers;
@@ -118,8 +117,7 @@ public final class Payments implements ChannelState, ArchiveState {
 
     /** The payment that a page is for. */
     public record Page(String token, Payment.Id payment) {
-        static final RecordTable<String, Page> ROWS =
-                RecordTable.of("payment-pages", String.class, Page.class);
+        static final RecordTable<String, Page> ROWS = RecordTable.of("payment-pages", String.class, Page.class);
     }
 
     /** The state; about {@code kept} finished rows of each kind stay in memory. */
@@ -148,20 +146,16 @@ public final class Payments implements ChannelState, ArchiveState {
         this.refunding = StripeSession.Refunding.ROWS.in(source);
         this.sessionsByTime = sessions.sortedBy(one -> one.retry().nextNanos());
         this.refundingByTime = refunding.sortedBy(one -> one.retry().nextNanos());
-        this.lookUps =
-                new GroupIndex<>(payments, Payments::lookUpGroup, one -> one.retry().nextNanos());
-        this.paymentsByStatus =
-                new GroupIndex<>(
-                        payments,
-                        one -> statusGroup(one.id().tenant(), one.status()),
-                        Payment::createdAtNanos);
-        this.sellersByCurrency =
-                new GroupIndex<>(sellers, one -> one.id().tenant(), one -> one.money().currency());
+        this.lookUps = new GroupIndex<>(
+                payments, Payments::lookUpGroup, one -> one.retry().nextNanos());
+        this.paymentsByStatus = new GroupIndex<>(
+                payments, one -> statusGroup(one.id().tenant(), one.status()), Payment::createdAtNanos);
+        this.sellersByCurrency = new GroupIndex<>(
+                sellers, one -> one.id().tenant(), one -> one.money().currency());
         this.postingsByTime = postings.sortedBy(one -> one.retry().nextNanos());
         this.payoutsByTime = payouts.sortedBy(Payout::dueNanos);
         this.oursByTime = new GroupIndex<>(ours, SettlementItem::tenant, SettlementItem::timeNanos);
-        this.sandboxByTime =
-                new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
+        this.sandboxByTime = new GroupIndex<>(sandbox, SettlementItem::tenant, SettlementItem::timeNanos);
         this.channels = CHANNELS.in(source);
         this.books = new Books(source, this);
         this.ledger = new Ledger(source, postings, channels, books);
@@ -169,12 +163,9 @@ public final class Payments implements ChannelState, ArchiveState {
         this.details = PaymentDetails.ROWS.in(source);
         this.disputes = Dispute.ROWS.in(source);
         this.sandboxCharges = SandboxCharge.ROWS.in(source);
-        this.disputesByTenant =
-                new GroupIndex<>(disputes, one -> one.id().tenant(), Dispute::sequence);
-        this.payoutsByTenant =
-                new GroupIndex<>(payouts, one -> one.id().tenant(), Payout::sequence);
-        this.refundsByTime =
-                new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
+        this.disputesByTenant = new GroupIndex<>(disputes, one -> one.id().tenant(), Dispute::sequence);
+        this.payoutsByTenant = new GroupIndex<>(payouts, one -> one.id().tenant(), Payout::sequence);
+        this.refundsByTime = new GroupIndex<>(ours, Payments::refundGroup, SettlementItem::timeNanos);
         this.disputesByTime = disputes.sortedBy(one -> one.retry().nextNanos());
         this.sandboxChargesByTime = sandboxCharges.sortedBy(SandboxCharge::dueNanos);
         new FinishedRows(this).declare(kept);
@@ -191,11 +182,13 @@ public final class Payments implements ChannelState, ArchiveState {
     }
 
     public Seller seller(Payment payment, Order order) {
-        return sellers.find(new Seller.Id(payment.id().tenant(), order.sellerId())).orElseThrow();
+        return sellers.find(new Seller.Id(payment.id().tenant(), order.sellerId()))
+                .orElseThrow();
     }
 
     public Seller seller(Payout payout) {
-        return sellers.find(new Seller.Id(payout.id().tenant(), payout.sellerId())).orElseThrow();
+        return sellers.find(new Seller.Id(payout.id().tenant(), payout.sellerId()))
+                .orElseThrow();
     }
 
     /** The currencies of a tenant's sellers. Committed rows only. */
@@ -213,14 +206,7 @@ public final class Payments implements ChannelState, ArchiveState {
     public SandboxCharge sandboxCharge(Payment.Id id) {
         return sandboxCharges
                 .find(id)
-                .orElse(
-                        new SandboxCharge(
-                                id,
-                                SandboxCharge.Refunding.SUCCEEDS,
-                                "",
-                                List.of(),
-                                Retry.NEVER,
-                                0));
+                .orElse(new SandboxCharge(id, SandboxCharge.Refunding.SUCCEEDS, "", List.of(), Retry.NEVER, 0));
     }
 
     /** The node's settings. For answers only: rules never read them. */
@@ -240,13 +226,9 @@ public final class Payments implements ChannelState, ArchiveState {
     public void fail(Payment payment, String why, Moment moment) {
         if (payment.isOpen()) {
             risks.endReview(payment.id());
-            payments.put(
-                    payment.with(Status.FAILED, moment.timeNanos(), why, payment.retry().done()));
-            announce(
-                    payment.id().tenant(),
-                    payment.id().paymentId(),
-                    WebhookEvents.PAYMENT_FAILED,
-                    moment);
+            payments.put(payment.with(
+                    Status.FAILED, moment.timeNanos(), why, payment.retry().done()));
+            announce(payment.id().tenant(), payment.id().paymentId(), WebhookEvents.PAYMENT_FAILED, moment);
             tell(payment.id(), News.ENDED, moment);
         }
     }
@@ -258,11 +240,7 @@ public final class Payments implements ChannelState, ArchiveState {
         if (!risks.endReview(payment.id())) {
             askStripe(payment.id(), StripeSession.Step.EXPIRE, moment);
         }
-        announce(
-                payment.id().tenant(),
-                payment.id().paymentId(),
-                WebhookEvents.PAYMENT_CANCELLED,
-                moment);
+        announce(payment.id().tenant(), payment.id().paymentId(), WebhookEvents.PAYMENT_CANCELLED, moment);
     }
 
     /** Sends an outcome to the feature that ordered the payment, if any. */
@@ -278,14 +256,8 @@ public final class Payments implements ChannelState, ArchiveState {
     /** Like the other {@code tellLater}, for news of a refund. */
     void tellLater(Refund refund, News news, Moment moment) {
         orderers.find(refund.payment())
-                .ifPresent(
-                        one ->
-                                one.tellLater(
-                                        channels,
-                                        moment,
-                                        news,
-                                        refund.amount(),
-                                        refund.id().refundId()));
+                .ifPresent(one -> one.tellLater(
+                        channels, moment, news, refund.amount(), refund.id().refundId()));
     }
 
     /** Schedules a request about the payment's Stripe session, if it has one. */
@@ -294,10 +266,9 @@ public final class Payments implements ChannelState, ArchiveState {
         if (found.isPresent()) {
             StripeSession session = found.get();
             long now = moment.timeNanos();
-            sessions.put(
-                    session.with(
-                            session.sessionId().isEmpty() ? StripeSession.Step.CREATE : step,
-                            new Retry(session.retry().attempts() + 1, now, now)));
+            sessions.put(session.with(
+                    session.sessionId().isEmpty() ? StripeSession.Step.CREATE : step,
+                    new Retry(session.retry().attempts() + 1, now, now)));
         }
     }
 
@@ -307,14 +278,13 @@ public final class Payments implements ChannelState, ArchiveState {
         while (parcels.awaits(new PendingTransfer.Id(moment.sequence(), index), 0)) {
             index++;
         }
-        parcels.put(
-                new PendingWebhook(
-                        new PendingTransfer.Id(moment.sequence(), index),
-                        false,
-                        tenant,
-                        subject,
-                        event,
-                        Retry.now(moment.timeNanos())));
+        parcels.put(new PendingWebhook(
+                new PendingTransfer.Id(moment.sequence(), index),
+                false,
+                tenant,
+                subject,
+                event,
+                Retry.now(moment.timeNanos())));
     }
 
     /** The data of the checkout page. */
@@ -332,10 +302,7 @@ public final class Payments implements ChannelState, ArchiveState {
     /** A payment as clients see it. */
     public Payment.Shown shown(Payment payment, String position) {
         return PaymentView.of(
-                this,
-                payment,
-                settings.page(payment.checkout().token(), sessions.contains(payment.id())),
-                position);
+                this, payment, settings.page(payment.checkout().token(), sessions.contains(payment.id())), position);
     }
 
     /** The group of {@link #paymentsByStatus}. */

@@ -14,16 +14,15 @@ import java.util.Optional;
  * @param dueNanos the time to complete it or hand it to Stripe; {@link Long#MAX_VALUE} afterwards
  * @param sequence the event that has ordered its transfer
  */
-public record Payout(
-        Id id, String sellerId, long amount, Status status, long dueNanos, long sequence) {
-    public static final RecordTable<Id, Payout> ROWS =
-            RecordTable.of("payouts", Id.class, Payout.class);
+public record Payout(Id id, String sellerId, long amount, Status status, long dueNanos, long sequence) {
+    public static final RecordTable<Id, Payout> ROWS = RecordTable.of("payouts", Id.class, Payout.class);
 
     /** Names a payout. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The payout.", example = "out-1", code = "invalid-id")
-                    String payoutId) {}
+            String payoutId) {}
 
     /** The state of a payout. */
     public enum Status implements StoredCode {
@@ -55,16 +54,24 @@ public record Payout(
     public record Shown(
             Id id,
             @Property(value = "The seller.", example = "s1") String sellerId,
-            @Property(value = "The amount.", example = "29.25") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The amount.", example = "29.25")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property("The status.") Status status,
-            @Property(
-                            value = "The last result, or the reason of a failure.",
-                            example = "status 500")
-                    Optional<String> lastResult,
+
+            @Property(value = "The last result, or the reason of a failure.", example = "status 500")
+            Optional<String> lastResult,
+
             @Property(value = "The time of the next request.", example = "2027-01-01T09:00:02Z")
-                    Optional<String> retryAt,
-            @Property("Whether the seller was paid outside the provider.") boolean manual,
+            Optional<String> retryAt,
+
+            @Property("Whether the seller was paid outside the provider.")
+            boolean manual,
+
             Psp.Shown psp)
             implements RecordDocument {}
 
@@ -101,9 +108,8 @@ public record Payout(
                 ? Optional.empty()
                 : state.stripe
                         .feeds
-                        .find(
-                                new StripeFeed.Id(
-                                        id.tenant(), state.books.standing(id).accounts().psp()))
+                        .find(new StripeFeed.Id(
+                                id.tenant(), state.books.standing(id).accounts().psp()))
                         .filter(feed -> feed.readSequence() < sequence);
     }
 
@@ -121,12 +127,11 @@ public record Payout(
         Seller seller = state.seller(this);
         Optional<StripeTransfer> open = state.transfers.find(id);
         PayoutStanding standing = state.books.standing(id);
-        String reason =
-                awaitedFeed(state)
-                        .map(StripeFeed::result)
-                        .filter(text -> !text.isEmpty())
-                        .map("balance transactions: "::concat)
-                        .orElse(standing.reason());
+        String reason = awaitedFeed(state)
+                .map(StripeFeed::result)
+                .filter(text -> !text.isEmpty())
+                .map("balance transactions: "::concat)
+                .orElse(standing.reason());
         return new Shown(
                 id,
                 sellerId,

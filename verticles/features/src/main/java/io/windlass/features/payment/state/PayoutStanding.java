@@ -10,12 +10,7 @@ import io.windlass.kernel.record.RecordTable;
  * @param reversed the sum of the partial reversals of its transfer, in minor units
  */
 public record PayoutStanding(
-        Payout.Id id,
-        Accounts accounts,
-        boolean isManual,
-        Progress transfer,
-        String reason,
-        long reversed) {
+        Payout.Id id, Accounts accounts, boolean isManual, Progress transfer, String reason, long reversed) {
     public static final RecordTable<Payout.Id, PayoutStanding> ROWS =
             RecordTable.of("payout-standings", Payout.Id.class, PayoutStanding.class);
 

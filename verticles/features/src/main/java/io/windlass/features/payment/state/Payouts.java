@@ -9,8 +9,7 @@ import java.util.OptionalLong;
 public record Payouts(Payments state, Moment moment) {
     /** Fixes the accounts of a payout that the next event begins. */
     public void place(Payout.Id id, Psp psp, boolean isManual) {
-        state.books.payouts.put(
-                PayoutStanding.of(id, state.books.accounts(id.tenant(), psp), isManual));
+        state.books.payouts.put(PayoutStanding.of(id, state.books.accounts(id.tenant(), psp), isManual));
     }
 
     /** Takes the amount of a payout from the seller. */
@@ -45,10 +44,7 @@ public record Payouts(Payments state, Moment moment) {
         long paidOut = payout.status() == Payout.Status.PAID ? payout.amount() : 0;
         state.books.credit(accounts, payout.sellerId(), 0, payout.amount(), -paidOut);
         entry(payout, "failed payout")
-                .move(
-                        Ledger.BANK + code(payout),
-                        Ledger.PAYABLE + payout.sellerId(),
-                        payout.amount());
+                .move(Ledger.BANK + code(payout), Ledger.PAYABLE + payout.sellerId(), payout.amount());
         state.announce(id.tenant(), id.payoutId(), WebhookEvents.PAYOUT_FAILED, moment);
     }
 
@@ -57,13 +53,9 @@ public record Payouts(Payments state, Moment moment) {
         Payout payout = state.payouts.find(id).orElseThrow();
         PayoutStanding standing = state.books.standing(id);
         if (state.books.isOpen(id.tenant()) && !standing.transfer().isMade()) {
-            state.books.payouts.put(
-                    standing.with(new PayoutStanding.Progress(true, false, false), ""));
+            state.books.payouts.put(standing.with(new PayoutStanding.Progress(true, false, false), ""));
             entry(payout, "transfer at the provider")
-                    .move(
-                            Ledger.TRANSFERRED + code(payout),
-                            Ledger.PROVIDER + code(payout),
-                            payout.amount());
+                    .move(Ledger.TRANSFERRED + code(payout), Ledger.PROVIDER + code(payout), payout.amount());
         }
         if (state.transfers.contains(id)) {
             state.transfers.remove(id);
@@ -76,9 +68,7 @@ public record Payouts(Payments state, Moment moment) {
     /** Fails a payout before its money leaves. */
     public void stop(Payout.Id id) {
         PayoutStanding standing = state.books.standing(id);
-        state.books.payouts.put(
-                standing.with(
-                        standing.transfer(), "the provider has taken the money back meanwhile"));
+        state.books.payouts.put(standing.with(standing.transfer(), "the provider has taken the money back meanwhile"));
         if (state.transfers.contains(id)) {
             state.transfers.remove(id);
         }
@@ -87,13 +77,10 @@ public record Payouts(Payments state, Moment moment) {
 
     /** Books a balance entry if it is the one transfer of a payout, or its reversal in full. */
     boolean explains(Payout.Id id, Psp psp, BalanceEntry.Amount gross) {
-        Optional<Payout> found =
-                state.payouts
-                        .find(id)
-                        .filter(
-                                one ->
-                                        one.amount() == Math.abs(gross.units())
-                                                && state.seller(one).money().equals(gross.money()));
+        Optional<Payout> found = state.payouts
+                .find(id)
+                .filter(one -> one.amount() == Math.abs(gross.units())
+                        && state.seller(one).money().equals(gross.money()));
         PayoutStanding.Progress before = state.books.standing(id).transfer();
         boolean isReversal = gross.units() > 0;
         if (found.isEmpty()
@@ -105,19 +92,12 @@ public record Payouts(Payments state, Moment moment) {
         new Sorting(state, moment).move(payout, psp);
         transferred(id);
         PayoutStanding standing = state.books.standing(id);
-        state.books.payouts.put(
-                standing.with(
-                        new PayoutStanding.Progress(
-                                true,
-                                before.isEntered() || !isReversal,
-                                before.isReversed() || isReversal),
-                        isReversal ? "reversed at Stripe" : standing.reason()));
+        state.books.payouts.put(standing.with(
+                new PayoutStanding.Progress(true, before.isEntered() || !isReversal, before.isReversed() || isReversal),
+                isReversal ? "reversed at Stripe" : standing.reason()));
         if (isReversal) {
             entry(payout, "reversed transfer")
-                    .move(
-                            Ledger.PROVIDER + code(payout),
-                            Ledger.TRANSFERRED + code(payout),
-                            payout.amount());
+                    .move(Ledger.PROVIDER + code(payout), Ledger.TRANSFERRED + code(payout), payout.amount());
             end(id, Payout.Status.FAILED);
         }
         return true;
@@ -126,15 +106,12 @@ public record Payouts(Payments state, Moment moment) {
     /** Counts a partial reversal and returns the rest of the payout; empty if the entry is none. */
     OptionalLong reversePart(Payout.Id id, BalanceEntry.Amount gross) {
         PayoutStanding standing = state.books.standing(id);
-        long rest =
-                state.payouts
-                        .find(id)
-                        .filter(
-                                one ->
-                                        one.status() != Payout.Status.FAILED
-                                                && state.seller(one).money().equals(gross.money()))
-                        .map(one -> one.amount() - standing.reversed() - gross.units())
-                        .orElse(-1L);
+        long rest = state.payouts
+                .find(id)
+                .filter(one -> one.status() != Payout.Status.FAILED
+                        && state.seller(one).money().equals(gross.money()))
+                .map(one -> one.amount() - standing.reversed() - gross.units())
+                .orElse(-1L);
         if (gross.units() <= 0 || rest < 0) {
             return OptionalLong.empty();
         }

@@ -11,8 +11,7 @@ import io.windlass.kernel.record.RecordTable;
  * @param to the destination account without the prefix
  * @param retry the next attempt after a refusal; never while an order is under way
  */
-public record PendingTransfer(
-        Id id, int tenant, String from, String to, long amount, Denomination money, Retry retry) {
+public record PendingTransfer(Id id, int tenant, String from, String to, long amount, Denomination money, Retry retry) {
     public static final RecordTable<Id, PendingTransfer> ROWS =
             RecordTable.of("payment-postings", Id.class, PendingTransfer.class);
 

@@ -12,12 +12,7 @@ import io.windlass.kernel.webhook.WebhookOutbox;
  * @param event the event name
  */
 public record PendingWebhook(
-        PendingTransfer.Id id,
-        boolean isFromSandbox,
-        int tenant,
-        String subject,
-        String event,
-        Retry retry)
+        PendingTransfer.Id id, boolean isFromSandbox, int tenant, String subject, String event, Retry retry)
         implements WebhookOutbox.Pending<PendingWebhook> {
     static final RecordTable<PendingTransfer.Id, PendingWebhook> ROWS =
             RecordTable.of("payment-parcels", PendingTransfer.Id.class, PendingWebhook.class);

@@ -12,8 +12,7 @@ import io.windlass.kernel.rule.Moment;
  * @param amount minor units
  * @param reason the provider's word for it
  */
-public record ProviderReport(
-        Kind kind, String providerId, String refundId, long amount, String reason) {
+public record ProviderReport(Kind kind, String providerId, String refundId, long amount, String reason) {
     /** The kinds of report. */
     public enum Kind implements StoredCode {
         /** The provider has a refund and has not completed it. */
@@ -96,7 +95,7 @@ public record ProviderReport(
         return !failure.isFailed()
                 && switch (kind) {
                     case CHARGE_DOUBTED ->
-                            payment.isBooked() && !failure.doubtedCharge().equals(providerId);
+                        payment.isBooked() && !failure.doubtedCharge().equals(providerId);
                     case DEBIT_SUCCEEDED -> !payment.isBooked();
                     default -> true;
                 };
@@ -114,24 +113,15 @@ public record ProviderReport(
             Dispute.take(state, payment, this, moment);
         } else if (kind == Kind.CHARGE_FAILED) {
             new Claiming(state, id, moment)
-                    .failCharge(
-                            Payment.Attempt.shortened("the charge has failed: " + reason),
-                            moment.timeNanos());
+                    .failCharge(Payment.Attempt.shortened("the charge has failed: " + reason), moment.timeNanos());
         } else if (kind == Kind.CHARGE_DOUBTED) {
             new Claiming(state, id, moment).doubt(providerId);
             state.askStripe(id, StripeSession.Step.WATCH, moment);
         } else {
             long now = moment.timeNanos();
-            state.sandbox.put(
-                    SettlementItem.of(
-                            id.tenant(),
-                            SettlementItem.Kind.CHARGE,
-                            id.paymentId(),
-                            payment.money(),
-                            payment.amount(),
-                            now));
-            new Income(state, payment.with(payment.checkout().charged(now)), moment)
-                    .take("paid by debit");
+            state.sandbox.put(SettlementItem.of(
+                    id.tenant(), SettlementItem.Kind.CHARGE, id.paymentId(), payment.money(), payment.amount(), now));
+            new Income(state, payment.with(payment.checkout().charged(now)), moment).take("paid by debit");
         }
     }
 }

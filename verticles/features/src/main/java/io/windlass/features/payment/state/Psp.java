@@ -32,8 +32,11 @@ public enum Psp implements StoredCode {
 
     /** The provider and the mode as clients see them. */
     public record Shown(
-            @Property(value = "sandbox, stripe or none.", example = "sandbox") String provider,
-            @Property(value = "test or live.", example = "test") String mode) {}
+            @Property(value = "sandbox, stripe or none.", example = "sandbox")
+            String provider,
+
+            @Property(value = "test or live.", example = "test")
+            String mode) {}
 
     /** The account that a secret key of Stripe opens. A key of unknown form counts as live. */
     static Psp ofKey(String key, boolean isOwn) {

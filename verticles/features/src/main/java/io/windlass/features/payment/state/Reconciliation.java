@@ -17,25 +17,19 @@ import java.time.LocalDate;
  * @param retry the schedule of a run's next step
  */
 public record Reconciliation(
-        Id id,
-        long sequence,
-        UtcDay day,
-        Stage stage,
-        long cursorNanos,
-        Counts counts,
-        Retry retry) {
+        Id id, long sequence, UtcDay day, Stage stage, long cursorNanos, Counts counts, Retry retry) {
     static final RecordTable<Id, Reconciliation> ROWS =
             RecordTable.of("payment-comparisons", Id.class, Reconciliation.class);
 
     /** The audit of the ledger is retried for an hour. */
-    static final Retry.Plan PLAN =
-            new Retry.Plan(1_000_000_000L, 600_000_000_000L, 100, 3_600_000_000_000L);
+    static final Retry.Plan PLAN = new Retry.Plan(1_000_000_000L, 600_000_000_000L, 100, 3_600_000_000_000L);
 
     /** Names a reconciliation. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The reconciliation.", example = "sandbox-2027-01-01-17")
-                    String reconciliationId) {
+            String reconciliationId) {
         static Id of(int tenant, String source, UtcDay day, Moment moment) {
             return new Id(tenant, source + "-" + day.date() + "-" + moment.sequence());
         }
@@ -66,12 +60,16 @@ public record Reconciliation(
 
     /** The totals of a comparison. */
     public record Counts(
-            @Property(value = "The provider's entries.", example = "3") int lines,
-            @Property(value = "The entries that match.", example = "2") int matched,
-            @Property(value = "The number of mismatches.", example = "1") int mismatches) {
+            @Property(value = "The provider's entries.", example = "3")
+            int lines,
+
+            @Property(value = "The entries that match.", example = "2")
+            int matched,
+
+            @Property(value = "The number of mismatches.", example = "1")
+            int mismatches) {
         Counts plus(Counts more) {
-            return new Counts(
-                    lines + more.lines, matched + more.matched, mismatches + more.mismatches);
+            return new Counts(lines + more.lines, matched + more.matched, mismatches + more.mismatches);
         }
     }
 
@@ -79,7 +77,10 @@ public record Reconciliation(
     public record Shown(
             Id id,
             Counts counts,
-            @Property(value = "The day, in UTC.", example = "2027-01-01") LocalDate date,
+
+            @Property(value = "The day, in UTC.", example = "2027-01-01")
+            LocalDate date,
+
             @Property("The progress.") Stage stage)
             implements RecordDocument {}
 
@@ -99,25 +100,17 @@ public record Reconciliation(
     public Reconciliation compared(long lastNanos, Counts more, Moment moment) {
         Stage next = lastNanos == day.lastNanos() ? Stage.LEDGER : Stage.PROVIDER;
         return new Reconciliation(
-                id,
-                sequence,
-                day,
-                next,
-                lastNanos + 1,
-                counts.plus(more),
-                Retry.now(moment.timeNanos()));
+                id, sequence, day, next, lastNanos + 1, counts.plus(more), Retry.now(moment.timeNanos()));
     }
 
     /** A copy after an audit that gave no result. */
     public Reconciliation retried(Moment moment) {
         Retry next = retry.again(moment.timeNanos(), PLAN);
-        return new Reconciliation(
-                id, sequence, day, next.isOver() ? Stage.FAILED : stage, cursorNanos, counts, next);
+        return new Reconciliation(id, sequence, day, next.isOver() ? Stage.FAILED : stage, cursorNanos, counts, next);
     }
 
     public Reconciliation finished(Counts more) {
-        return new Reconciliation(
-                id, sequence, day, Stage.FINISHED, cursorNanos, counts.plus(more), retry.done());
+        return new Reconciliation(id, sequence, day, Stage.FINISHED, cursorNanos, counts.plus(more), retry.done());
     }
 
     public Shown shown() {

@@ -37,8 +37,8 @@ public final class Reconciliations {
         this.adjustments = Adjustments.Adjustment.ROWS.in(source);
         this.nights = LastNight.ROWS.in(source);
         this.byTenant = new GroupIndex<>(all, one -> one.id().tenant(), Reconciliation::sequence);
-        this.byStage =
-                new GroupIndex<>(all, one -> one.stage().code(), one -> one.retry().nextNanos());
+        this.byStage = new GroupIndex<>(
+                all, one -> one.stage().code(), one -> one.retry().nextNanos());
     }
 
     /** Stores a reconciliation with further mismatches. Called by events only. */
@@ -51,8 +51,7 @@ public final class Reconciliations {
     public void keep(Reconciliation.Id id, List<Mismatch> found) {
         int count = kept.find(id).map(Kept::count).orElse(0);
         for (Mismatch one : found) {
-            mismatches.put(
-                    one.with(new Mismatch.Id(id.tenant(), id.reconciliationId(), ++count), ""));
+            mismatches.put(one.with(new Mismatch.Id(id.tenant(), id.reconciliationId(), ++count), ""));
         }
         kept.put(new Kept(id, count));
     }

@@ -8,14 +8,14 @@ import java.util.Optional;
 
 /** A refund to a buyer. */
 public record Refund(Id id, String paymentId, String orderId, long amount) {
-    static final RecordTable<Id, Refund> ROWS =
-            RecordTable.of("payment-refunds", Id.class, Refund.class);
+    static final RecordTable<Id, Refund> ROWS = RecordTable.of("payment-refunds", Id.class, Refund.class);
 
     /** Names a refund. */
     public record Id(
             @Tenant int tenant,
+
             @Property(value = "The refund.", example = "r-1", code = "invalid-id")
-                    String refundId) {
+            String refundId) {
         /** The id to try if this one is taken. */
         Id next() {
             return new Id(tenant, refundId + "+");
@@ -25,21 +25,33 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
     /** A refund as clients see it. */
     public record Shown(
             Id id,
-            @Property(value = "The payment.", example = "p-1") String paymentId,
+
+            @Property(value = "The payment.", example = "p-1")
+            String paymentId,
+
             @Property(value = "The order.", example = "o-1") String orderId,
-            @Property(value = "The amount.", example = "10.00") String amount,
-            @Property(value = "The currency.", example = "USD") String currency,
-            @Property(value = "PENDING, SUCCEEDED or FAILED.", example = "SUCCEEDED") String status,
-            @Property(
-                            value = "The last result, or the reason of a failure.",
-                            example = "status 500")
-                    Optional<String> lastResult,
+
+            @Property(value = "The amount.", example = "10.00")
+            String amount,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
+            @Property(value = "PENDING, SUCCEEDED or FAILED.", example = "SUCCEEDED")
+            String status,
+
+            @Property(value = "The last result, or the reason of a failure.", example = "status 500")
+            Optional<String> lastResult,
+
             @Property(value = "The time of the next request.", example = "2027-01-01T09:00:02Z")
-                    Optional<String> retryAt,
+            Optional<String> retryAt,
+
             @Property("The cause. Only a request names one order; the others cover all.")
-                    RefundStanding.Origin origin,
+            RefundStanding.Origin origin,
+
             @Property(value = "The time of creation.", example = "2027-01-01T09:00:00.000000000Z")
-                    long createdAtNanos,
+            long createdAtNanos,
+
             Psp.Shown psp)
             implements RecordDocument {}
 
@@ -56,8 +68,7 @@ public record Refund(Id id, String paymentId, String orderId, long amount) {
         Payment payment = state.payments.find(payment()).orElseThrow();
         Optional<StripeSession.Refunding> open = state.refunding.find(id);
         RefundStanding standing = state.books.standing(this);
-        SettlementItem.Id entry =
-                SettlementItem.Id.of(id.tenant(), SettlementItem.Kind.REFUND, id.refundId());
+        SettlementItem.Id entry = SettlementItem.Id.of(id.tenant(), SettlementItem.Kind.REFUND, id.refundId());
         return new Shown(
                 id,
                 paymentId,

@@ -11,12 +11,7 @@ import io.windlass.kernel.record.StoredCode;
  * @param failedAtNanos the time at which the provider took the refund back; 0 if it never made it
  */
 public record RefundStanding(
-        Refund.Id id,
-        Origin origin,
-        Status status,
-        String providerId,
-        String reason,
-        long failedAtNanos) {
+        Refund.Id id, Origin origin, Status status, String providerId, String reason, long failedAtNanos) {
     static final RecordTable<Refund.Id, RefundStanding> ROWS =
             RecordTable.of("refund-standings", Refund.Id.class, RefundStanding.class);
 

@@ -15,8 +15,7 @@ public record Refunds(Payments state, Moment moment) {
         boolean isStripe = state.sessions.contains(refund.payment());
         int tenant = refund.id().tenant();
         if (isStripe) {
-            state.refunding.put(
-                    new StripeSession.Refunding(refund.id(), Retry.now(moment.timeNanos()), ""));
+            state.refunding.put(new StripeSession.Refunding(refund.id(), Retry.now(moment.timeNanos()), ""));
         }
         if (!state.books.isOpen(tenant)) {
             if (!isStripe) {
@@ -25,8 +24,7 @@ public record Refunds(Payments state, Moment moment) {
             state.announce(tenant, refund.paymentId(), WebhookEvents.PAYMENT_REFUNDED, moment);
             return;
         }
-        state.books.refunds.put(
-                RefundStanding.of(refund.id(), origin, RefundStanding.Status.PENDING));
+        state.books.refunds.put(RefundStanding.of(refund.id(), origin, RefundStanding.Status.PENDING));
         if (!isStripe) {
             requestAtSandbox(refund, settled);
         }
@@ -47,21 +45,19 @@ public record Refunds(Payments state, Moment moment) {
         } else {
             long now = moment.timeNanos();
             state.refunding.put(
-                    new StripeSession.Refunding(
-                            refund.id(), new Retry(1, now, now + way.waitNanos()), way.result()));
+                    new StripeSession.Refunding(refund.id(), new Retry(1, now, now + way.waitNanos()), way.result()));
         }
     }
 
     private SettlementItem record(Refund refund) {
         state.refunds.put(refund);
-        SettlementItem settled =
-                SettlementItem.of(
-                        refund.id().tenant(),
-                        SettlementItem.Kind.REFUND,
-                        refund.id().refundId(),
-                        state.payments.find(refund.payment()).orElseThrow().money(),
-                        refund.amount(),
-                        moment.timeNanos());
+        SettlementItem settled = SettlementItem.of(
+                refund.id().tenant(),
+                SettlementItem.Kind.REFUND,
+                refund.id().refundId(),
+                state.payments.find(refund.payment()).orElseThrow().money(),
+                refund.amount(),
+                moment.timeNanos());
         state.ours.put(settled);
         return settled;
     }
@@ -70,27 +66,17 @@ public record Refunds(Payments state, Moment moment) {
      * The refund that a report is about. A second refund at the provider under one of our ids is
      * not ours, and neither is one that the provider had refused.
      */
-    private static Optional<Refund> find(
-            Payments state, Payment.Id payment, ProviderReport report) {
-        Optional<Refund> ours =
-                state.refunds
-                        .find(new Refund.Id(payment.tenant(), report.refundId()))
-                        .filter(refund -> refund.payment().equals(payment))
-                        .filter(
-                                refund ->
-                                        isAbout(state.books.standing(refund), report.providerId()));
+    private static Optional<Refund> find(Payments state, Payment.Id payment, ProviderReport report) {
+        Optional<Refund> ours = state.refunds
+                .find(new Refund.Id(payment.tenant(), report.refundId()))
+                .filter(refund -> refund.payment().equals(payment))
+                .filter(refund -> isAbout(state.books.standing(refund), report.providerId()));
         Refund.Id id = new Refund.Id(payment.tenant(), report.providerId());
         while (ours.isEmpty() && state.refunds.contains(id)) {
-            ours =
-                    state.refunds
-                            .find(id)
-                            .filter(refund -> refund.payment().equals(payment))
-                            .filter(
-                                    refund ->
-                                            state.books
-                                                    .standing(refund)
-                                                    .providerId()
-                                                    .equals(report.providerId()));
+            ours = state.refunds
+                    .find(id)
+                    .filter(refund -> refund.payment().equals(payment))
+                    .filter(refund -> state.books.standing(refund).providerId().equals(report.providerId()));
             id = id.next();
         }
         return ours;
@@ -106,13 +92,11 @@ public record Refunds(Payments state, Moment moment) {
     static boolean isNews(Payments state, Payment.Id payment, ProviderReport report) {
         Optional<RefundStanding> known = find(state, payment, report).map(state.books::standing);
         if (report.providerId().isEmpty()) {
-            return known.filter(one -> one.status() == RefundStanding.Status.PENDING).isPresent()
+            return known.filter(one -> one.status() == RefundStanding.Status.PENDING)
+                            .isPresent()
                     && report.refundStatus() != RefundStanding.Status.PENDING;
         }
-        return known.map(
-                        one ->
-                                one.providerId().isEmpty()
-                                        || one.status().compareTo(report.refundStatus()) < 0)
+        return known.map(one -> one.providerId().isEmpty() || one.status().compareTo(report.refundStatus()) < 0)
                 .orElse(report.amount() > 0);
     }
 
@@ -124,55 +108,42 @@ public record Refunds(Payments state, Moment moment) {
         state.books.refunds.put(before.knownAs(report.providerId()));
         if (report.refundStatus() == RefundStanding.Status.FAILED) {
             if (before.status() != RefundStanding.Status.FAILED) {
-                fail(
-                        refund,
-                        report.reason(),
-                        report.providerId().isEmpty() ? 0 : moment.timeNanos());
+                fail(refund, report.reason(), report.providerId().isEmpty() ? 0 : moment.timeNanos());
             }
         } else if (before.status() == RefundStanding.Status.PENDING
                 && report.refundStatus() == RefundStanding.Status.SUCCEEDED) {
             succeed(refund, !isOfFormat2);
         } else if (before.status() == RefundStanding.Status.PENDING) {
             long now = moment.timeNanos();
-            Retry last =
-                    state.refunding
-                            .find(refund.id())
-                            .map(StripeSession.Refunding::retry)
-                            .orElse(Retry.now(now));
-            state.refunding.put(
-                    new StripeSession.Refunding(
-                            refund.id(), StripeRequest.patiently(last, now), PENDING));
+            Retry last = state.refunding
+                    .find(refund.id())
+                    .map(StripeSession.Refunding::retry)
+                    .orElse(Retry.now(now));
+            state.refunding.put(new StripeSession.Refunding(refund.id(), StripeRequest.patiently(last, now), PENDING));
         }
     }
 
     /** Books a refund that was made at the provider; one that has failed already is only listed. */
     private Refund adopt(Payment payment, ProviderReport report) {
-        Refund refund =
-                new Refund(
-                        new Income(state, payment, moment).freeId(report.providerId()),
-                        payment.id().paymentId(),
-                        "",
-                        report.amount());
+        Refund refund = new Refund(
+                new Income(state, payment, moment).freeId(report.providerId()),
+                payment.id().paymentId(),
+                "",
+                report.amount());
         new Adjustments(state, moment).release(record(refund));
         if (report.refundStatus() == RefundStanding.Status.FAILED) {
-            state.books.refunds.put(
-                    new RefundStanding(
-                            refund.id(),
-                            RefundStanding.Origin.PROVIDER,
-                            RefundStanding.Status.FAILED,
-                            report.providerId(),
-                            report.reason(),
-                            moment.timeNanos()));
+            state.books.refunds.put(new RefundStanding(
+                    refund.id(),
+                    RefundStanding.Origin.PROVIDER,
+                    RefundStanding.Status.FAILED,
+                    report.providerId(),
+                    report.reason(),
+                    moment.timeNanos()));
         } else {
             state.books.refunds.put(
-                    RefundStanding.of(
-                            refund.id(),
-                            RefundStanding.Origin.PROVIDER,
-                            RefundStanding.Status.PENDING));
+                    RefundStanding.of(refund.id(), RefundStanding.Origin.PROVIDER, RefundStanding.Status.PENDING));
             new Claiming(state, payment.id(), moment)
-                    .add(
-                            new Claims(refund.amount(), 0, 0, 0),
-                            refund.purpose("refund at the provider"));
+                    .add(new Claims(refund.amount(), 0, 0, 0), refund.purpose("refund at the provider"));
         }
         return refund;
     }
@@ -188,14 +159,9 @@ public record Refunds(Payments state, Moment moment) {
         state.books
                 .refunds
                 .find(refund.id())
-                .ifPresent(
-                        one -> state.books.refunds.put(one.with(RefundStanding.Status.SUCCEEDED)));
+                .ifPresent(one -> state.books.refunds.put(one.with(RefundStanding.Status.SUCCEEDED)));
         if (isNews) {
-            state.announce(
-                    refund.id().tenant(),
-                    refund.id().refundId(),
-                    WebhookEvents.REFUND_SUCCEEDED,
-                    moment);
+            state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_SUCCEEDED, moment);
             tell(refund, PaymentOutcome.News.REFUND_SUCCEEDED);
         }
     }
@@ -208,14 +174,8 @@ public record Refunds(Payments state, Moment moment) {
     public void fail(Refund refund, String reason, long atNanos) {
         RefundStanding before = state.books.standing(refund);
         stopAsking(refund);
-        state.books.refunds.put(
-                new RefundStanding(
-                        refund.id(),
-                        before.origin(),
-                        RefundStanding.Status.FAILED,
-                        before.providerId(),
-                        reason,
-                        atNanos));
+        state.books.refunds.put(new RefundStanding(
+                refund.id(), before.origin(), RefundStanding.Status.FAILED, before.providerId(), reason, atNanos));
         Claiming claiming = new Claiming(state, refund.payment(), moment);
         Purpose purpose = refund.purpose("failed refund");
         switch (before.origin()) {
@@ -224,8 +184,7 @@ public record Refunds(Payments state, Moment moment) {
             case PROVIDER -> claiming.add(new Claims(-refund.amount(), 0, 0, 0), purpose);
         }
         claiming.note("refund " + refund.id().refundId() + " failed: " + reason);
-        state.announce(
-                refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_FAILED, moment);
+        state.announce(refund.id().tenant(), refund.id().refundId(), WebhookEvents.REFUND_FAILED, moment);
         tell(refund, PaymentOutcome.News.REFUND_FAILED);
     }
 

@@ -8,14 +8,16 @@ import io.windlass.kernel.record.StoredCode;
 /** A payment that waits for the decision of the risk service at {@code url}. */
 public record RiskReview(
         Payment.Id id,
-        @Property(value = "", max = PaymentSettings.URL_CHARS_MAX) String url,
+
+        @Property(value = "", max = PaymentSettings.URL_CHARS_MAX)
+        String url,
+
         Retry retry) {
     static final RecordTable<Payment.Id, RiskReview> ROWS =
             RecordTable.of("payment-risk-reviews", Payment.Id.class, RiskReview.class);
 
     /** A payment without a decision fails after ten minutes. */
-    public static final Retry.Plan PLAN =
-            new Retry.Plan(1_000_000_000L, 60_000_000_000L, 100, 600_000_000_000L);
+    public static final Retry.Plan PLAN = new Retry.Plan(1_000_000_000L, 60_000_000_000L, 100, 600_000_000_000L);
 
     /** The answer of the service. */
     public enum Decision implements StoredCode {

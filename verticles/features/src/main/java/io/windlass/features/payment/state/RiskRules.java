@@ -14,34 +14,33 @@ import java.util.Optional;
 /** The risk rules of a tenant. Each new payment passes them before it is sent to the provider. */
 public record RiskRules(
         @Tenant int tenant,
-        @Property(
-                        value = "Buyers whose payments are rejected.",
-                        max = 200,
-                        defaultValue = "[]",
-                        example = "u9")
-                List<String> blockedBuyers,
+
+        @Property(value = "Buyers whose payments are rejected.", max = 200, defaultValue = "[]", example = "u9")
+        List<String> blockedBuyers,
+
         @Property(value = "The largest payment in each currency.", max = 50, defaultValue = "[]")
-                List<AmountLimit> amountLimits,
+        List<AmountLimit> amountLimits,
+
+        @Property(value = "The most payments that a buyer may open in an hour.", example = "100", min = 1)
+        Optional<Integer> paymentsPerHour,
+
         @Property(
-                        value = "The most payments that a buyer may open in an hour.",
-                        example = "100",
-                        min = 1)
-                Optional<Integer> paymentsPerHour,
-        @Property(
-                        value = "A risk service that must approve each payment.",
-                        example = "https://risk.example/check",
-                        max = PaymentSettings.URL_CHARS_MAX,
-                        pattern = PaymentSettings.URL_PATTERN + "|" + Urls.WITH_LOGIN)
-                Optional<String> serviceUrl)
+                value = "A risk service that must approve each payment.",
+                example = "https://risk.example/check",
+                max = PaymentSettings.URL_CHARS_MAX,
+                pattern = PaymentSettings.URL_PATTERN + "|" + Urls.WITH_LOGIN)
+        Optional<String> serviceUrl)
         implements RecordDocument {
     static final RecordTable<Integer, RiskRules> ROWS =
             RecordTable.of("payment-risk-rules", Integer.class, RiskRules.class);
 
     /** The largest payment in a currency. */
     public record AmountLimit(
-            @Property(value = "The currency.", example = "USD") String currency,
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "The amount.", example = "5000.00", type = AmountType.class)
-                    String amount) {
+            String amount) {
         boolean isExceeded(Denomination money, long units) {
             return currency.equals(money.code())
                     && money.units("amount", amount) instanceof Read.Good<Long> limit
@@ -51,8 +50,7 @@ public record RiskRules(
 
     /** These rules as answers show them: without the password of the service. */
     public RiskRules masked() {
-        return new RiskRules(
-                tenant, blockedBuyers, amountLimits, paymentsPerHour, serviceUrl.map(Urls::masked));
+        return new RiskRules(tenant, blockedBuyers, amountLimits, paymentsPerHour, serviceUrl.map(Urls::masked));
     }
 
     public static RiskRules none(int tenant) {

@@ -41,8 +41,7 @@ public final class Risks {
         if (active.blockedBuyers().contains(payment.buyer().buyer())) {
             return Optional.of("blocked_buyers");
         }
-        if (active.amountLimits().stream()
-                .anyMatch(limit -> limit.isExceeded(payment.money(), payment.amount()))) {
+        if (active.amountLimits().stream().anyMatch(limit -> limit.isExceeded(payment.money(), payment.amount()))) {
             return Optional.of("amount_limits");
         }
         return active.paymentsPerHour()

@@ -71,12 +71,7 @@ public record SandboxCharge(
 
     public SandboxCharge queue(BalanceEntry entry, long delayNanos, Moment moment) {
         return new SandboxCharge(
-                id,
-                refunding,
-                disputeId,
-                List.of(entry),
-                moment.timeNanos() + delayNanos,
-                moment.sequence());
+                id, refunding, disputeId, List.of(entry), moment.timeNanos() + delayNanos, moment.sequence());
     }
 
     public SandboxCharge delivered() {

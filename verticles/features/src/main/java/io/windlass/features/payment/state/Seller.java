@@ -18,10 +18,8 @@ import java.util.Optional;
  * @param payable delivered, less the fee
  * @param paidOut the sum of completed payouts
  */
-public record Seller(
-        Id id, String name, Denomination money, int fee, long pending, long payable, long paidOut) {
-    public static final RecordTable<Id, Seller> ROWS =
-            RecordTable.of("sellers", Id.class, Seller.class);
+public record Seller(Id id, String name, Denomination money, int fee, long pending, long payable, long paidOut) {
+    public static final RecordTable<Id, Seller> ROWS = RecordTable.of("sellers", Id.class, Seller.class);
 
     /** Half of the 64-bit range; the other half is headroom for open payments. */
     private static final long MONEY_MAX = Long.MAX_VALUE / 2;
@@ -32,76 +30,88 @@ public record Seller(
     /** Names a seller. */
     public record Id(
             @Tenant int tenant,
-            @Property(
-                            value = "The seller.",
-                            example = "s1",
-                            min = 1,
-                            max = 100,
-                            code = "invalid-id")
-                    String sellerId) {}
+
+            @Property(value = "The seller.", example = "s1", min = 1, max = 100, code = "invalid-id")
+            String sellerId) {}
 
     /** A seller as clients see it. */
     public record Shown(
             Id id,
-            @Property(value = "The name.", example = "Books") String name,
-            @Property(value = "The currency of all orders.", example = "USD") String currency,
-            @Property(value = "The fee in percent.", example = "2.5") String feePercent,
-            @Property(
-                            value = "The connected account at Stripe.",
-                            example = "acct_1",
-                            omitted = true)
-                    Optional<String> stripeAccount,
+
+            @Property(value = "The name.", example = "Books")
+            String name,
+
+            @Property(value = "The currency of all orders.", example = "USD")
+            String currency,
+
+            @Property(value = "The fee in percent.", example = "2.5")
+            String feePercent,
+
+            @Property(value = "The connected account at Stripe.", example = "acct_1", omitted = true)
+            Optional<String> stripeAccount,
+
             @Property("Whether new payments are refused.") boolean closed)
             implements RecordDocument {}
 
     /** Marks a seller that takes no new payments. */
     public record Closed(Id id) {
-        public static final RecordTable<Id, Closed> ROWS =
-                RecordTable.of("closed-sellers", Id.class, Closed.class);
+        public static final RecordTable<Id, Closed> ROWS = RecordTable.of("closed-sellers", Id.class, Closed.class);
     }
 
     /** A seller as a GET answers with it. */
     public static Optional<Document> find(Payments state, Id id) {
         return state.sellers
                 .find(id)
-                .map(
-                        one ->
-                                one.shown(
-                                        StripeTransfer.destination(state, id),
-                                        state.closedSellers.contains(id)));
+                .map(one -> one.shown(StripeTransfer.destination(state, id), state.closedSellers.contains(id)));
     }
 
     /** The balances of a seller. */
     public record Balance(
             Id id,
-            @Property(value = "The currency.", example = "USD") String currency,
+
+            @Property(value = "The currency.", example = "USD")
+            String currency,
+
             @Property(value = "Paid and not delivered, before fees.", example = "0.00")
-                    String pending,
-            @Property(value = "Delivered, less fees.", example = "29.25") String payable,
+            String pending,
+
+            @Property(value = "Delivered, less fees.", example = "29.25")
+            String payable,
+
             @Property(value = "Paid out.", example = "0.00") String paidOut,
+
             @Property(value = "Held for open disputes, before fees.", example = "0.00")
-                    String disputed,
+            String disputed,
+
             Psp.Shown psp,
-            @Property("The money at other providers and in other modes.") List<OtherBalance> others,
-            @Property(value = "The log position of this answer.", example = "1:17") String position)
+
+            @Property("The money at other providers and in other modes.")
+            List<OtherBalance> others,
+
+            @Property(value = "The log position of this answer.", example = "1:17")
+            String position)
             implements RecordDocument {}
 
     /** The balances of a seller at a provider that is not the present one. */
     record OtherBalance(
             Psp.Shown psp,
+
             @Property(value = "The prefix of its ledger accounts.", example = "payments:sandbox:")
-                    String accounts,
+            String accounts,
+
             @Property(value = "Paid and not delivered, before fees.", example = "0.00")
-                    String pending,
-            @Property(value = "Delivered, less fees.", example = "29.25") String payable,
+            String pending,
+
+            @Property(value = "Delivered, less fees.", example = "29.25")
+            String payable,
+
             @Property(value = "Paid out.", example = "0.00") String paidOut) {}
 
     public Shown shown(String stripeAccount, boolean isClosed) {
         String percent = Integer.toString(fee / PERCENT);
-        String rest =
-                fee % PERCENT == 0
-                        ? ""
-                        : "." + Integer.toString(PERCENT + fee % PERCENT).substring(1);
+        String rest = fee % PERCENT == 0
+                ? ""
+                : "." + Integer.toString(PERCENT + fee % PERCENT).substring(1);
         return new Shown(
                 id,
                 name,
@@ -116,16 +126,13 @@ public record Seller(
         List<OtherBalance> others = new ArrayList<>();
         for (Psp other : Psp.values()) {
             Seller there = books.at(this, other);
-            if (other != psp
-                    && books.isOpen(id.tenant())
-                    && (there.pending | there.payable | there.paidOut) != 0) {
-                others.add(
-                        new OtherBalance(
-                                other.shown(),
-                                Ledger.PREFIX + books.accounts(id.tenant(), other).name(""),
-                                money.format(there.pending),
-                                money.format(there.payable),
-                                money.format(there.paidOut)));
+            if (other != psp && books.isOpen(id.tenant()) && (there.pending | there.payable | there.paidOut) != 0) {
+                others.add(new OtherBalance(
+                        other.shown(),
+                        Ledger.PREFIX + books.accounts(id.tenant(), other).name(""),
+                        money.format(there.pending),
+                        money.format(there.payable),
+                        money.format(there.paidOut)));
             }
         }
         Seller here = books.at(this, psp);
@@ -152,13 +159,6 @@ public record Seller(
     }
 
     public Seller plus(long morePending, long morePayable, long morePaidOut) {
-        return new Seller(
-                id,
-                name,
-                money,
-                fee,
-                pending + morePending,
-                payable + morePayable,
-                paidOut + morePaidOut);
+        return new Seller(id, name, money, fee, pending + morePending, payable + morePayable, paidOut + morePaidOut);
     }
 }

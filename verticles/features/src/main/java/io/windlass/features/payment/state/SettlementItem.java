@@ -12,16 +12,9 @@ import io.windlass.kernel.record.StoredCode;
  * @param timeNanos the time at the provider
  */
 public record SettlementItem(
-        Id id,
-        int tenant,
-        Kind kind,
-        String reference,
-        long amount,
-        Denomination money,
-        long timeNanos) {
+        Id id, int tenant, Kind kind, String reference, long amount, Denomination money, long timeNanos) {
     /** Our book. */
-    static final RecordTable<Id, SettlementItem> OURS =
-            RecordTable.of("payment-book", Id.class, SettlementItem.class);
+    static final RecordTable<Id, SettlementItem> OURS = RecordTable.of("payment-book", Id.class, SettlementItem.class);
 
     /** The sandbox's book, the source of its settlement files. */
     static final RecordTable<Id, SettlementItem> SANDBOX =
@@ -55,8 +48,7 @@ public record SettlementItem(
 
     public static SettlementItem of(
             int tenant, Kind kind, String reference, Denomination money, long amount, long time) {
-        return new SettlementItem(
-                Id.of(tenant, kind, reference), tenant, kind, reference, amount, money, time);
+        return new SettlementItem(Id.of(tenant, kind, reference), tenant, kind, reference, amount, money, time);
     }
 
     /** The amount, negative for a refund. */
@@ -73,7 +65,6 @@ public record SettlementItem(
      */
     public void addTo(Records<Id, SettlementItem> book) {
         long before = book.find(id).map(SettlementItem::amount).orElse(0L);
-        book.put(
-                new SettlementItem(id, tenant, kind, reference, before + amount, money, timeNanos));
+        book.put(new SettlementItem(id, tenant, kind, reference, before + amount, money, timeNanos));
     }
 }

@@ -24,10 +24,7 @@ public record Sorting(Payments state, Moment moment) {
 
     /** The rows that one step moves, and the place where the next one begins. */
     public record Step(
-            List<String> paymentIds,
-            List<String> payoutIds,
-            List<ProviderTotal.Id> totals,
-            TenantBooks.Cursor next) {}
+            List<String> paymentIds, List<String> payoutIds, List<ProviderTotal.Id> totals, TenantBooks.Cursor next) {}
 
     /** The next step of unsorted books. Reads committed rows. */
     public static Step next(Payments committed, TenantBooks books) {
@@ -35,24 +32,18 @@ public record Sorting(Payments state, Moment moment) {
         List<String> paymentIds = new ArrayList<>();
         long first = books.cursor().next();
         if (books.cursor().stage() == TenantBooks.Stage.PAYMENTS) {
-            long last =
-                    Stream.of(Payment.Status.values())
-                            .mapToLong(
-                                    status ->
-                                            committed.paymentsByStatus.end(
-                                                    Payments.statusGroup(tenant, status),
-                                                    first,
-                                                    EXAMINED_MAX))
-                            .min()
-                            .orElseThrow();
+            long last = Stream.of(Payment.Status.values())
+                    .mapToLong(status ->
+                            committed.paymentsByStatus.end(Payments.statusGroup(tenant, status), first, EXAMINED_MAX))
+                    .min()
+                    .orElseThrow();
             boolean isWhole = misplaced(committed, tenant, first, last, paymentIds);
             if (!isWhole || last != Long.MAX_VALUE) {
                 return new Step(
                         paymentIds,
                         List.of(),
                         List.of(),
-                        new TenantBooks.Cursor(
-                                TenantBooks.Stage.PAYMENTS, isWhole ? last + 1 : first));
+                        new TenantBooks.Cursor(TenantBooks.Stage.PAYMENTS, isWhole ? last + 1 : first));
             }
             return payouts(committed, tenant, 0, paymentIds);
         }
@@ -60,20 +51,17 @@ public record Sorting(Payments state, Moment moment) {
     }
 
     /** Adds the misplaced payments of a span of time; false if they are too many for one step. */
-    private static boolean misplaced(
-            Payments committed, int tenant, long first, long last, List<String> ids) {
+    private static boolean misplaced(Payments committed, int tenant, long first, long last, List<String> ids) {
         int weight = 0;
         for (Payment.Status status : Payment.Status.values()) {
             long group = Payments.statusGroup(tenant, status);
-            for (Payment payment :
-                    committed.paymentsByStatus.between(group, first, last, Integer.MAX_VALUE)) {
+            for (Payment payment : committed.paymentsByStatus.between(group, first, last, Integer.MAX_VALUE)) {
                 if (isMisplaced(committed, payment)) {
                     if (weight > WEIGHT_MAX) {
                         return false;
                     }
-                    weight +=
-                            payment.id().paymentId().length()
-                                    + ORDER_WEIGHT * payment.orders().size();
+                    weight += payment.id().paymentId().length()
+                            + ORDER_WEIGHT * payment.orders().size();
                     weight += committed.payments.isInMemory(payment.id()) ? 0 : ARCHIVED_WEIGHT;
                     ids.add(payment.id().paymentId());
                 }
@@ -84,34 +72,32 @@ public record Sorting(Payments state, Moment moment) {
 
     private static boolean isMisplaced(Payments state, Payment payment) {
         Accounts now = state.books.standing(payment).accounts();
-        return !now.equals(state.books.accounts(now.tenant(), now.psp()))
-                || isOldSession(state, payment);
+        return !now.equals(state.books.accounts(now.tenant(), now.psp())) || isOldSession(state, payment);
     }
 
     private static boolean isOldSession(Payments state, Payment payment) {
         return Psp.ofSecret(payment.checkout().secret()).isEmpty()
                 && state.sessions
                         .find(payment.id())
-                        .filter(
-                                session ->
-                                        !state.books.payments.contains(payment.id())
-                                                || state.stripe.lacksIntent(session))
+                        .filter(session ->
+                                !state.books.payments.contains(payment.id()) || state.stripe.lacksIntent(session))
                         .isPresent();
     }
 
-    private static Step payouts(
-            Payments committed, int tenant, long first, List<String> paymentIds) {
+    private static Step payouts(Payments committed, int tenant, long first, List<String> paymentIds) {
         int count = EXAMINED_MAX / 5;
-        List<Payout> found =
-                committed.payoutsByTenant.between(tenant, first, Long.MAX_VALUE, count + 1);
-        List<String> payoutIds =
-                found.stream().limit(count).map(payout -> payout.id().payoutId()).toList();
+        List<Payout> found = committed.payoutsByTenant.between(tenant, first, Long.MAX_VALUE, count + 1);
+        List<String> payoutIds = found.stream()
+                .limit(count)
+                .map(payout -> payout.id().payoutId())
+                .toList();
         if (found.size() > count) {
             return new Step(
                     paymentIds,
                     payoutIds,
                     List.of(),
-                    new TenantBooks.Cursor(TenantBooks.Stage.PAYOUTS, found.get(count).sequence()));
+                    new TenantBooks.Cursor(
+                            TenantBooks.Stage.PAYOUTS, found.get(count).sequence()));
         }
         List<ProviderTotal.Id> totals =
                 committed.books.totalsByTenant.between(tenant, tenant, Integer.MAX_VALUE).stream()
@@ -171,11 +157,8 @@ public record Sorting(Payments state, Moment moment) {
         }
         Seller seller = state.seller(payout);
         return Stream.of(Psp.SANDBOX, Psp.STRIPE_TEST, Psp.STRIPE_LIVE)
-                .filter(
-                        psp ->
-                                seller.payable() < 0
-                                        && state.books.balance(seller.id(), psp).payable()
-                                                >= payout.amount())
+                .filter(psp -> seller.payable() < 0
+                        && state.books.balance(seller.id(), psp).payable() >= payout.amount())
                 .findFirst()
                 .orElse(state.books.oldStripe(payout.id().tenant()));
     }
@@ -202,8 +185,7 @@ public record Sorting(Payments state, Moment moment) {
     private void move(ProviderTotal total) {
         Accounts to = state.books.accounts(total.id().tenant(), total.id().psp());
         if (to.isApart() != total.isApart()) {
-            state.books.totals.put(
-                    new ProviderTotal(total.id(), to.isApart(), total.money(), total.balance()));
+            state.books.totals.put(new ProviderTotal(total.id(), to.isApart(), total.money(), total.balance()));
             state.ledger.move(Position.of(total), to, Purpose.of(MOVED), moment);
         }
     }

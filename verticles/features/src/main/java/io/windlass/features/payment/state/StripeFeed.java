@@ -16,15 +16,8 @@ import io.windlass.kernel.rule.Moment;
  * @param result of the last request; empty if it succeeded
  */
 public record StripeFeed(
-        Id id,
-        Round round,
-        Wishes wishes,
-        long readSequence,
-        int failures,
-        Retry retry,
-        String result) {
-    static final RecordTable<Id, StripeFeed> ROWS =
-            RecordTable.of("stripe-feeds", Id.class, StripeFeed.class);
+        Id id, Round round, Wishes wishes, long readSequence, int failures, Retry retry, String result) {
+    static final RecordTable<Id, StripeFeed> ROWS = RecordTable.of("stripe-feeds", Id.class, StripeFeed.class);
 
     /** Entries with their sources are large, and an answer may have 64 KiB. */
     private static final int PAGE_SIZE = 10;
@@ -52,8 +45,7 @@ public record StripeFeed(
      * @param newestSeconds the time of the newest entry that any round has seen
      * @param size the number of entries; 0 for one entry without its source
      */
-    public record Round(
-            long sinceSeconds, String after, long sequence, long newestSeconds, int size) {}
+    public record Round(long sinceSeconds, String after, long sequence, long newestSeconds, int size) {}
 
     /**
      * The reasons for another round.
@@ -95,8 +87,7 @@ public record StripeFeed(
      * @param last the id of the page's last entry
      * @param newestSeconds the time of its newest entry
      */
-    public record Reading(
-            Round asked, Ending ending, String last, long newestSeconds, String result) {}
+    public record Reading(Round asked, Ending ending, String last, long newestSeconds, String result) {}
 
     /** A feed that begins with a payment which opened at {@code nanos}. */
     static StripeFeed begin(Id id, long nanos) {
@@ -124,11 +115,8 @@ public record StripeFeed(
 
     /** A copy whose next round begins within {@code delayNanos}. */
     StripeFeed woken(long delayNanos, Moment moment) {
-        Retry next =
-                new Retry(
-                        retry.attempts(),
-                        retry.firstNanos(),
-                        Math.min(retry.nextNanos(), moment.timeNanos() + delayNanos));
+        Retry next = new Retry(
+                retry.attempts(), retry.firstNanos(), Math.min(retry.nextNanos(), moment.timeNanos() + delayNanos));
         return new StripeFeed(
                 id,
                 round,
@@ -166,45 +154,20 @@ public record StripeFeed(
     public StripeFeed after(Reading reading, boolean hasStrays, int pollSeconds, Moment moment) {
         long now = moment.timeNanos();
         Round asked = reading.asked;
-        Ending ending =
-                reading.ending == Ending.TOO_LARGE && asked.size == 0
-                        ? Ending.REFUSED
-                        : reading.ending;
+        Ending ending = reading.ending == Ending.TOO_LARGE && asked.size == 0 ? Ending.REFUSED : reading.ending;
         boolean isRead = ending == Ending.LAST || ending == Ending.MORE;
-        boolean isRewound =
-                isRead && asked.after.isEmpty() && asked.sinceSeconds <= wishes.rewindSeconds;
-        Wishes left =
-                new Wishes(
-                        wishes.sequence,
-                        isRewound ? NONE : wishes.rewindSeconds,
-                        hasStrays ? now : wishes.strayNanos);
+        boolean isRewound = isRead && asked.after.isEmpty() && asked.sinceSeconds <= wishes.rewindSeconds;
+        Wishes left = new Wishes(
+                wishes.sequence, isRewound ? NONE : wishes.rewindSeconds, hasStrays ? now : wishes.strayNanos);
         long newest = Math.max(asked.newestSeconds, reading.newestSeconds);
-        Round next =
-                switch (ending) {
-                    case LAST ->
-                            new Round(
-                                    Math.max(asked.sinceSeconds, newest - OVERLAP_SECONDS),
-                                    "",
-                                    0,
-                                    newest,
-                                    PAGE_SIZE);
-                    case MORE ->
-                            new Round(
-                                    asked.sinceSeconds,
-                                    reading.last,
-                                    asked.sequence,
-                                    newest,
-                                    PAGE_SIZE);
-                    case TOO_LARGE ->
-                            new Round(
-                                    asked.sinceSeconds,
-                                    asked.after,
-                                    asked.sequence,
-                                    newest,
-                                    asked.size > 1 ? 1 : 0);
-                    case REFUSED -> new Round(asked.sinceSeconds, "", 0, newest, PAGE_SIZE);
-                    case FAILED -> asked;
-                };
+        Round next = switch (ending) {
+            case LAST -> new Round(Math.max(asked.sinceSeconds, newest - OVERLAP_SECONDS), "", 0, newest, PAGE_SIZE);
+            case MORE -> new Round(asked.sinceSeconds, reading.last, asked.sequence, newest, PAGE_SIZE);
+            case TOO_LARGE ->
+                new Round(asked.sinceSeconds, asked.after, asked.sequence, newest, asked.size > 1 ? 1 : 0);
+            case REFUSED -> new Round(asked.sinceSeconds, "", 0, newest, PAGE_SIZE);
+            case FAILED -> asked;
+        };
         boolean isOver = ending == Ending.LAST || ending == Ending.REFUSED;
         long rest = wishes.sequence > asked.sequence ? SECOND : pollSeconds * SECOND;
         long pause = ending == Ending.FAILED ? PLAN.pauseNanos(failures) : isOver ? rest : 0;

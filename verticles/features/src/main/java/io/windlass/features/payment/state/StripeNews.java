@@ -14,7 +14,10 @@ import java.util.List;
  */
 public record StripeNews(
         String sessionId,
-        @Property(value = "", max = StripeSession.URL_CHARS_MAX) String url,
+
+        @Property(value = "", max = StripeSession.URL_CHARS_MAX)
+        String url,
+
         String intent,
         boolean isPaid,
         boolean isExpired,

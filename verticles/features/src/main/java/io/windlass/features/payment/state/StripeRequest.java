@@ -12,9 +12,7 @@ public interface StripeRequest {
     /** The schedule for something that Stripe is working on, which is never given up. */
     static Retry patiently(Retry last, long nowNanos) {
         Retry next = last.again(nowNanos, PLAN);
-        return next.isOver()
-                ? new Retry(next.attempts(), next.firstNanos(), nowNanos + 6 * PLAN.mostNanos())
-                : next;
+        return next.isOver() ? new Retry(next.attempts(), next.firstNanos(), nowNanos + 6 * PLAN.mostNanos()) : next;
     }
 
     /** The schedule; {@link Retry#firstNanos} is the first use of the idempotency key. */
@@ -35,9 +33,7 @@ public interface StripeRequest {
 
     /** The schedule after a failed attempt. It starts anew if a look-up found nothing at Stripe. */
     default Retry after(boolean isAbsent, long nowNanos) {
-        return isAbsent
-                ? new Retry(retry().attempts() + 1, nowNanos, nowNanos)
-                : retry().again(nowNanos, PLAN);
+        return isAbsent ? new Retry(retry().attempts() + 1, nowNanos, nowNanos) : retry().again(nowNanos, PLAN);
     }
 
     /** The schedule after a client has repeated a request that was given up. */

@@ -27,8 +27,7 @@ public record StripeSession(
     static final int URL_CHARS_MAX = 2_000;
 
     /** A session is polled for 36 hours. */
-    static final Retry.Plan PLAN =
-            new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 129_600_000_000_000L);
+    static final Retry.Plan PLAN = new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 129_600_000_000_000L);
 
     private static final long OVERDUE_PAUSE_NANOS = 3_600_000_000_000L;
 
@@ -94,8 +93,9 @@ public record StripeSession(
      * @param result the result of the last attempt
      */
     public record Refunding(
-            Refund.Id id, Retry retry, @Property(value = "", max = 80) String result)
-            implements StripeRequest {
+            Refund.Id id,
+            Retry retry,
+            @Property(value = "", max = 80) String result) implements StripeRequest {
 
         static final RecordTable<Refund.Id, Refunding> ROWS =
                 RecordTable.of("stripe-refunds", Refund.Id.class, Refunding.class);

@@ -41,21 +41,20 @@ public final class StripeTables {
         this.feedsByTime = feeds.sortedBy(one -> one.retry().nextNanos());
         this.entries = BalanceEntry.Booked.ROWS.in(source);
         this.intents = Intent.ROWS.in(source);
-        state.sessions.follow(
-                new RecordFollower<>() {
-                    @Override
-                    public void leaves(int row, StripeSession session) {}
+        state.sessions.follow(new RecordFollower<>() {
+            @Override
+            public void leaves(int row, StripeSession session) {}
 
-                    @Override
-                    public void enters(int row, StripeSession session) {
-                        tenantsWithSessions.add(session.id().tenant());
-                    }
+            @Override
+            public void enters(int row, StripeSession session) {
+                tenantsWithSessions.add(session.id().tenant());
+            }
 
-                    @Override
-                    public long memoryBytes() {
-                        return 0;
-                    }
-                });
+            @Override
+            public long memoryBytes() {
+                return 0;
+            }
+        });
     }
 
     /** The provider of a tenant's new payments on a node with {@code ofNode}. */
@@ -71,8 +70,7 @@ public final class StripeTables {
     /** The payment of a payment intent. */
     public Optional<Payment> payment(StripeFeed.Id feed, String intent) {
         return intents.find(new BalanceEntry.Id(feed, intent))
-                .flatMap(
-                        one -> state.payments.find(new Payment.Id(feed.tenant(), one.paymentId())));
+                .flatMap(one -> state.payments.find(new Payment.Id(feed.tenant(), one.paymentId())));
     }
 
     /** Whether an entry, or an entry with this source, is booked for good. */
@@ -90,10 +88,9 @@ public final class StripeTables {
     /** Records the payment intent of a session, if it has one. Called by events only. */
     public void index(StripeSession session, Moment moment) {
         if (state.books.isOpen(session.id().tenant()) && lacksIntent(session)) {
-            intents.put(
-                    new Intent(
-                            new BalanceEntry.Id(feed(session.id()), session.intent()),
-                            session.id().paymentId()));
+            intents.put(new Intent(
+                    new BalanceEntry.Id(feed(session.id()), session.intent()),
+                    session.id().paymentId()));
             charged(state.payments.find(session.id()).orElseThrow(), moment);
         }
     }
@@ -116,11 +113,9 @@ public final class StripeTables {
     void charged(Payment payment, Moment moment) {
         if (state.sessions.contains(payment.id())) {
             feeds.find(feed(payment.id()))
-                    .map(
-                            feed ->
-                                    feed.wishes().strayNanos() >= payment.createdAtNanos()
-                                            ? feed.rewound(payment.createdAtNanos())
-                                            : feed)
+                    .map(feed -> feed.wishes().strayNanos() >= payment.createdAtNanos()
+                            ? feed.rewound(payment.createdAtNanos())
+                            : feed)
                     .ifPresent(feed -> feeds.put(feed.woken(AFTER_CHARGE_NANOS, moment)));
         }
     }
@@ -133,6 +128,7 @@ public final class StripeTables {
     /** The account that a payment was made at. */
     public StripeFeed.Id feed(Payment.Id id) {
         return new StripeFeed.Id(
-                id.tenant(), state.books.standing(state.payments.find(id).orElseThrow()).psp());
+                id.tenant(),
+                state.books.standing(state.payments.find(id).orElseThrow()).psp());
     }
 }

@@ -8,8 +8,7 @@ import io.windlass.kernel.record.RecordTable;
  *
  * @param destination the seller's connected account at the time of the payout
  */
-public record StripeTransfer(Payout.Id id, String destination, Retry retry, String result)
-        implements StripeRequest {
+public record StripeTransfer(Payout.Id id, String destination, Retry retry, String result) implements StripeRequest {
     static final RecordTable<Payout.Id, StripeTransfer> ROWS =
             RecordTable.of("stripe-transfers", Payout.Id.class, StripeTransfer.class);
 

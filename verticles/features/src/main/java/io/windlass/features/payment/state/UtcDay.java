@@ -8,10 +8,7 @@ import java.util.Optional;
 /** A day of settlement, counted from 1970. */
 public record UtcDay(long number) {
     public static final Malformed INVALID =
-            new Malformed(
-                    FieldType.INVALID_FIELD,
-                    "date",
-                    "date must be a day like 2027-01-31, from 1970 to 2261");
+            new Malformed(FieldType.INVALID_FIELD, "date", "date must be a day like 2027-01-31, from 1970 to 2261");
 
     private static final long NANOS = 86_400_000_000_000L;
 

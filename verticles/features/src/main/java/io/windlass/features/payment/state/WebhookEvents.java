@@ -19,22 +19,21 @@ public final class WebhookEvents {
     public static final String RECONCILIATION_ENDED = "reconciliation.ended";
 
     /** All of them, and the sandbox's word for an accepted card. */
-    public static final List<String> ALL =
-            List.of(
-                    "payment.processing",
-                    PAYMENT_SUCCEEDED,
-                    PAYMENT_FAILED,
-                    PAYMENT_CANCELLED,
-                    PAYMENT_REFUNDED,
-                    PAYMENT_CORRECTED,
-                    REFUND_FAILED,
-                    DISPUTE_OPENED,
-                    DISPUTE_WON,
-                    DISPUTE_LOST,
-                    DISPUTE_CLOSED,
-                    PAYOUT_PAID,
-                    PAYOUT_FAILED,
-                    RECONCILIATION_ENDED);
+    public static final List<String> ALL = List.of(
+            "payment.processing",
+            PAYMENT_SUCCEEDED,
+            PAYMENT_FAILED,
+            PAYMENT_CANCELLED,
+            PAYMENT_REFUNDED,
+            PAYMENT_CORRECTED,
+            REFUND_FAILED,
+            DISPUTE_OPENED,
+            DISPUTE_WON,
+            DISPUTE_LOST,
+            DISPUTE_CLOSED,
+            PAYOUT_PAID,
+            PAYOUT_FAILED,
+            RECONCILIATION_ENDED);
 
     /** The name in the outbox of a {@link #PAYMENT_REFUNDED} whose subject is the refund. */
     public static final String REFUND_SUCCEEDED = "refund.succeeded";

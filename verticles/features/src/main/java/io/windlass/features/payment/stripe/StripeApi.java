@@ -49,10 +49,9 @@ record StripeApi(String url, String secretKey) {
     }
 
     HttpCall post(String path, String key, Map<String, String> form) {
-        String body =
-                form.entrySet().stream()
-                        .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
-                        .collect(Collectors.joining("&"));
+        String body = form.entrySet().stream()
+                .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
+                .collect(Collectors.joining("&"));
         return call("POST", path, Map.of("Idempotency-Key", key), body);
     }
 
@@ -68,13 +67,12 @@ record StripeApi(String url, String secretKey) {
     static String encoded(String text) {
         StringBuilder encoded = new StringBuilder();
         for (byte one : text.getBytes(StandardCharsets.UTF_8)) {
-            boolean isPlain =
-                    (one >= 'a' && one <= 'z')
-                            || (one >= 'A' && one <= 'Z')
-                            || (one >= '0' && one <= '9')
-                            || one == '-'
-                            || one == '.'
-                            || one == '_';
+            boolean isPlain = (one >= 'a' && one <= 'z')
+                    || (one >= 'A' && one <= 'Z')
+                    || (one >= '0' && one <= '9')
+                    || one == '-'
+                    || one == '.'
+                    || one == '_';
             if (isPlain) {
                 encoded.append((char) one);
             } else {

@@ -15,16 +15,9 @@ public record StripeCalls(Payments committed, PaymentSettings settings, long now
     /** The requests that the node has a key for. */
     public List<Effect<Payments>> effects() {
         return Stream.concat(calls(), new StripeReportCalls(committed, settings, nowNanos).feeds())
-                .flatMap(
-                        call ->
-                                api(call.account())
-                                        .map(
-                                                api ->
-                                                        new Effect<>(
-                                                                call.id(),
-                                                                () -> call.request().apply(api),
-                                                                call.then()))
-                                        .stream())
+                .flatMap(call -> api(call.account())
+                        .map(api -> new Effect<>(call.id(), () -> call.request().apply(api), call.then()))
+                        .stream())
                 .toList();
     }
 
@@ -33,13 +26,9 @@ public record StripeCalls(Payments committed, PaymentSettings settings, long now
      */
     public List<Command<Payments>> failures() {
         return calls().filter(call -> api(call.account()).isEmpty())
-                .map(
-                        call ->
-                                call.then()
-                                        .apply(
-                                                CallResult.failed(
-                                                        "no key of the account "
-                                                                + call.account().psp().word())))
+                .map(call -> call.then()
+                        .apply(CallResult.failed(
+                                "no key of the account " + call.account().psp().word())))
                 .toList();
     }
 
@@ -62,10 +51,7 @@ public record StripeCalls(Payments committed, PaymentSettings settings, long now
                     .filter(own -> own.psp() == account.psp())
                     .map(own -> new StripeApi(node.url(), own.key()));
         }
-        boolean isServed =
-                account.psp() == settings.psp() || !committed.books.isOpen(account.tenant());
-        return node.isUsed() && isServed
-                ? Optional.of(new StripeApi(node.url(), node.key()))
-                : Optional.empty();
+        boolean isServed = account.psp() == settings.psp() || !committed.books.isOpen(account.tenant());
+        return node.isUsed() && isServed ? Optional.of(new StripeApi(node.url(), node.key())) : Optional.empty();
     }
 }

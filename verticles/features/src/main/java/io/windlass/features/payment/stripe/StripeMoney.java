@@ -27,23 +27,19 @@ final class StripeMoney {
 
     /** The currency of an object of Stripe. */
     static Optional<Denomination> of(JsonMembers object) {
-        return object.text("currency")
-                .flatMap(code -> Denomination.ofIso(code.toUpperCase(Locale.ROOT)));
+        return object.text("currency").flatMap(code -> Denomination.ofIso(code.toUpperCase(Locale.ROOT)));
     }
 
     /** The minor units of a member; 0 if it is missing, or beyond what payments can count. */
     static long units(JsonMembers object, String name) {
-        long amount =
-                object.number(name)
-                        .filter(one -> one >= -AMOUNT_MAX && one <= AMOUNT_MAX)
-                        .orElse(0L);
+        long amount = object.number(name)
+                .filter(one -> one >= -AMOUNT_MAX && one <= AMOUNT_MAX)
+                .orElse(0L);
         return of(object)
                 .filter(money -> SCALES.containsKey(money.code()))
-                .map(
-                        money ->
-                                BigDecimal.valueOf(amount, SCALES.get(money.code()))
-                                        .movePointRight(money.scale())
-                                        .longValue())
+                .map(money -> BigDecimal.valueOf(amount, SCALES.get(money.code()))
+                        .movePointRight(money.scale())
+                        .longValue())
                 .orElse(amount);
     }
 }

@@ -33,32 +33,26 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
 
     Stream<StripeCall> all() {
         return Stream.concat(
-                committed.refundingByTime.between(0, nowNanos, AT_ONCE).stream()
-                        .flatMap(open -> refund(open).stream()),
-                committed.transfersByTime.between(0, nowNanos, AT_ONCE).stream()
-                        .map(this::transfer));
+                committed.refundingByTime.between(0, nowNanos, AT_ONCE).stream().flatMap(open -> refund(open).stream()),
+                committed.transfersByTime.between(0, nowNanos, AT_ONCE).stream().map(this::transfer));
     }
 
     /** The request for a refund; none for one of the sandbox. */
     private Optional<StripeCall> refund(StripeSession.Refunding open) {
         Refund refund = committed.refunds.find(open.id()).orElseThrow();
-        return committed
-                .sessions
-                .find(refund.payment())
-                .map(session -> refund(open, refund, session.intent()));
+        return committed.sessions.find(refund.payment()).map(session -> refund(open, refund, session.intent()));
     }
 
     private StripeCall refund(StripeSession.Refunding open, Refund refund, String intent) {
         String id = open.id().refundId();
         String name = "refund " + open.id() + "/" + open.retry().attempts();
-        RefundAnswers answers =
-                new RefundAnswers(
-                        open,
-                        refund.payment(),
-                        committed.stripe.feed(refund.payment()),
-                        committed.books.standing(refund).providerId(),
-                        committed.books.isOpen(open.id().tenant()),
-                        open.isOld(nowNanos));
+        RefundAnswers answers = new RefundAnswers(
+                open,
+                refund.payment(),
+                committed.stripe.feed(refund.payment()),
+                committed.books.standing(refund).providerId(),
+                committed.books.isOpen(open.id().tenant()),
+                open.isOld(nowNanos));
         // A repeated POST would return the first answer, which stays pending.
         if (answers.isOld
                 || open.hasErred()
@@ -67,14 +61,11 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
             return new StripeCall(
                     name,
                     answers.account,
-                    api ->
-                            api.get(
-                                    REFUNDS
-                                            + "?limit=100&payment_intent="
-                                            + StripeApi.encoded(intent)),
+                    api -> api.get(REFUNDS + "?limit=100&payment_intent=" + StripeApi.encoded(intent)),
                     answers::ofList);
         }
-        Denomination money = committed.payments.find(refund.payment()).orElseThrow().money();
+        Denomination money =
+                committed.payments.find(refund.payment()).orElseThrow().money();
         Map<String, String> form = new LinkedHashMap<>();
         form.put("payment_intent", intent);
         form.put("amount", StripeMoney.text(money, refund.amount()));
@@ -101,36 +92,21 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
             boolean isOld) {
         Command<Payments> ofCreation(CallResult result) {
             StripeAnswer answer = StripeAnswer.ofCreation(result);
-            Optional<ProviderReport> report =
-                    answer.isRefused()
-                            ? Optional.of(
-                                    new ProviderReport(
-                                            ProviderReport.Kind.REFUND_FAILED,
-                                            "",
-                                            "",
-                                            0,
-                                            answer.result()))
-                            : StripeObjects.refund(result.members())
-                                    .filter(made -> result.isSuccess());
+            Optional<ProviderReport> report = answer.isRefused()
+                    ? Optional.of(new ProviderReport(ProviderReport.Kind.REFUND_FAILED, "", "", 0, answer.result()))
+                    : StripeObjects.refund(result.members()).filter(made -> result.isSuccess());
             return note(report, answer);
         }
 
         /** Format 2 made a failed refund again, so a list may have several under our id. */
         Command<Payments> ofList(CallResult result) {
             String id = open.id().refundId();
-            Optional<ProviderReport> report =
-                    result.members().objects("data").stream()
-                            .flatMap(one -> StripeObjects.refund(one).stream())
-                            .filter(
-                                    one ->
-                                            providerId.isEmpty()
-                                                    ? one.refundId().equals(id)
-                                                    : one.providerId().equals(providerId))
-                            .min(
-                                    Comparator.comparing(
-                                            one ->
-                                                    one.kind()
-                                                            == ProviderReport.Kind.REFUND_FAILED));
+            Optional<ProviderReport> report = result.members().objects("data").stream()
+                    .flatMap(one -> StripeObjects.refund(one).stream())
+                    .filter(one -> providerId.isEmpty()
+                            ? one.refundId().equals(id)
+                            : one.providerId().equals(providerId))
+                    .min(Comparator.comparing(one -> one.kind() == ProviderReport.Kind.REFUND_FAILED));
             if (providerId.isEmpty()) {
                 return note(report, StripeAnswer.ofList(result, "refund_id", id));
             }
@@ -140,9 +116,7 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
                             false,
                             false,
                             false,
-                            result.isSuccess()
-                                    ? StripeAnswer.PENDING
-                                    : StripeAnswer.reasonOf(result)));
+                            result.isSuccess() ? StripeAnswer.PENDING : StripeAnswer.reasonOf(result)));
         }
 
         private Command<Payments> note(Optional<ProviderReport> report, StripeAnswer answer) {
@@ -152,18 +126,10 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
                         account,
                         payment,
                         new ProviderReport(
-                                one.kind(),
-                                one.providerId(),
-                                open.id().refundId(),
-                                one.amount(),
-                                one.reason()));
+                                one.kind(), one.providerId(), open.id().refundId(), one.amount(), one.reason()));
             }
             return new StripeCommand.NoteRefund(
-                    open.id(),
-                    open.retry().attempts(),
-                    answer.isDone(),
-                    answer.result(),
-                    answer.isAbsent() && isOld);
+                    open.id(), open.retry().attempts(), answer.isDone(), answer.result(), answer.isAbsent() && isOld);
         }
     }
 
@@ -172,19 +138,15 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
         String id = open.id().payoutId();
         String group = StripeApi.group(open.id().tenant(), id);
         String name = "transfer " + open.id() + "/" + open.retry().attempts();
-        StripeFeed.Id account =
-                new StripeFeed.Id(
-                        open.id().tenant(), committed.books.standing(open.id()).accounts().psp());
+        StripeFeed.Id account = new StripeFeed.Id(
+                open.id().tenant(),
+                committed.books.standing(open.id()).accounts().psp());
         boolean isOld = open.isOld(nowNanos);
         if (isOld || open.hasErred()) {
-            return new StripeCall(
-                    name,
-                    account,
-                    api -> api.get(TRANSFERS + "?transfer_group=" + group),
-                    result -> {
-                        StripeAnswer answer = StripeAnswer.ofList(result, "payout_id", id);
-                        return note(open, isOld ? answer : answer.whileKeyLasts());
-                    });
+            return new StripeCall(name, account, api -> api.get(TRANSFERS + "?transfer_group=" + group), result -> {
+                StripeAnswer answer = StripeAnswer.ofList(result, "payout_id", id);
+                return note(open, isOld ? answer : answer.whileKeyLasts());
+            });
         }
         Denomination money = committed.seller(payout).money();
         Map<String, String> form = new LinkedHashMap<>();

@@ -12,24 +12,22 @@ import java.util.Optional;
 final class StripeObjects {
     private static final int ID_CHARS_MAX = 256;
 
-    private static final Map<String, ProviderReport.Kind> REFUND_STATES =
-            Map.of(
-                    "pending", ProviderReport.Kind.REFUND_PENDING,
-                    "requires_action", ProviderReport.Kind.REFUND_PENDING,
-                    "succeeded", ProviderReport.Kind.REFUND_SUCCEEDED,
-                    "failed", ProviderReport.Kind.REFUND_FAILED,
-                    "canceled", ProviderReport.Kind.REFUND_FAILED);
+    private static final Map<String, ProviderReport.Kind> REFUND_STATES = Map.of(
+            "pending", ProviderReport.Kind.REFUND_PENDING,
+            "requires_action", ProviderReport.Kind.REFUND_PENDING,
+            "succeeded", ProviderReport.Kind.REFUND_SUCCEEDED,
+            "failed", ProviderReport.Kind.REFUND_FAILED,
+            "canceled", ProviderReport.Kind.REFUND_FAILED);
 
-    private static final Map<String, ProviderReport.Kind> DISPUTE_STATES =
-            Map.of(
-                    "warning_needs_response", ProviderReport.Kind.DISPUTE_INQUIRY,
-                    "warning_under_review", ProviderReport.Kind.DISPUTE_INQUIRY,
-                    "warning_closed", ProviderReport.Kind.DISPUTE_CLOSED,
-                    "prevented", ProviderReport.Kind.DISPUTE_CLOSED,
-                    "needs_response", ProviderReport.Kind.DISPUTE_OPEN,
-                    "under_review", ProviderReport.Kind.DISPUTE_OPEN,
-                    "lost", ProviderReport.Kind.DISPUTE_LOST,
-                    "won", ProviderReport.Kind.DISPUTE_WON);
+    private static final Map<String, ProviderReport.Kind> DISPUTE_STATES = Map.of(
+            "warning_needs_response", ProviderReport.Kind.DISPUTE_INQUIRY,
+            "warning_under_review", ProviderReport.Kind.DISPUTE_INQUIRY,
+            "warning_closed", ProviderReport.Kind.DISPUTE_CLOSED,
+            "prevented", ProviderReport.Kind.DISPUTE_CLOSED,
+            "needs_response", ProviderReport.Kind.DISPUTE_OPEN,
+            "under_review", ProviderReport.Kind.DISPUTE_OPEN,
+            "lost", ProviderReport.Kind.DISPUTE_LOST,
+            "won", ProviderReport.Kind.DISPUTE_WON);
 
     private StripeObjects() {}
 
@@ -63,14 +61,12 @@ final class StripeObjects {
         String id = id(object, "id");
         return Optional.ofNullable(kind)
                 .filter(known -> !id.isEmpty())
-                .map(
-                        known ->
-                                new ProviderReport(
-                                        known,
-                                        id,
-                                        refundId,
-                                        Math.max(0, StripeMoney.units(object, "amount")),
-                                        Payment.Attempt.shortened(reason)));
+                .map(known -> new ProviderReport(
+                        known,
+                        id,
+                        refundId,
+                        Math.max(0, StripeMoney.units(object, "amount")),
+                        Payment.Attempt.shortened(reason)));
     }
 
     /** A failed charge. Only one that had succeeded has a balance transaction for its failure. */
@@ -91,37 +87,24 @@ final class StripeObjects {
     static Optional<BalanceEntry> entry(JsonMembers transaction, JsonMembers source, int tenant) {
         String id = id(transaction, "id");
         String category = category(transaction, source);
-        BalanceEntry.Kind kind =
-                isForeign(source, tenant) ? BalanceEntry.Kind.FOREIGN : kind(category);
-        return StripeMoney.of(transaction)
-                .filter(money -> !id.isEmpty())
-                .map(
-                        money -> {
-                            BalanceEntry.Amount gross =
-                                    new BalanceEntry.Amount(
-                                            money, StripeMoney.units(transaction, "amount"));
-                            List<ProviderReport> reports =
-                                    reports(category, source, gross.units()).stream().toList();
-                            boolean isExplained = category.equals("charge") || !reports.isEmpty();
-                            BalanceEntry.Amount amount =
-                                    new BalanceEntry.Amount(
-                                            StripeMoney.of(source).orElse(money),
-                                            isExplained
-                                                    ? Long.signum(gross.units())
-                                                            * StripeMoney.units(source, "amount")
-                                                    : 0);
-                            String subject =
-                                    kind == BalanceEntry.Kind.TRANSFER
-                                            ? payoutId(source, tenant)
-                                            : id(source, "payment_intent");
-                            return new BalanceEntry(
-                                    id,
-                                    kind,
-                                    gross,
-                                    StripeMoney.units(transaction, "fee"),
-                                    new BalanceEntry.Origin(
-                                            id(transaction, "source"), subject, amount, reports));
-                        });
+        BalanceEntry.Kind kind = isForeign(source, tenant) ? BalanceEntry.Kind.FOREIGN : kind(category);
+        return StripeMoney.of(transaction).filter(money -> !id.isEmpty()).map(money -> {
+            BalanceEntry.Amount gross = new BalanceEntry.Amount(money, StripeMoney.units(transaction, "amount"));
+            List<ProviderReport> reports =
+                    reports(category, source, gross.units()).stream().toList();
+            boolean isExplained = category.equals("charge") || !reports.isEmpty();
+            BalanceEntry.Amount amount = new BalanceEntry.Amount(
+                    StripeMoney.of(source).orElse(money),
+                    isExplained ? Long.signum(gross.units()) * StripeMoney.units(source, "amount") : 0);
+            String subject =
+                    kind == BalanceEntry.Kind.TRANSFER ? payoutId(source, tenant) : id(source, "payment_intent");
+            return new BalanceEntry(
+                    id,
+                    kind,
+                    gross,
+                    StripeMoney.units(transaction, "fee"),
+                    new BalanceEntry.Origin(id(transaction, "source"), subject, amount, reports));
+        });
     }
 
     /** A charge has the metadata of its payment intent, and a transfer the group of its payout. */
@@ -132,24 +115,20 @@ final class StripeObjects {
                     && payoutId(source, tenant).isEmpty();
         }
         String named = id(metadata, "tenant");
-        return !id(metadata, "payment_id").isEmpty()
-                && !named.isEmpty()
-                && !named.equals(Integer.toString(tenant));
+        return !id(metadata, "payment_id").isEmpty() && !named.isEmpty() && !named.equals(Integer.toString(tenant));
     }
 
     private static String category(JsonMembers transaction, JsonMembers source) {
-        String category =
-                transaction
-                        .text("reporting_category")
-                        .or(() -> transaction.text("type"))
-                        .orElse("");
+        String category = transaction
+                .text("reporting_category")
+                .or(() -> transaction.text("type"))
+                .orElse("");
         return switch (category) {
             case "payment" -> "charge";
             case "payment_refund" -> "refund";
             case "payment_failure_refund" -> "charge_failure";
             case "dispute_reversal" -> "dispute";
-            case "adjustment" ->
-                    source.text("object").orElse("").equals("dispute") ? "dispute" : category;
+            case "adjustment" -> source.text("object").orElse("").equals("dispute") ? "dispute" : category;
             default -> category;
         };
     }
@@ -169,14 +148,11 @@ final class StripeObjects {
                 : BalanceEntry.Kind.OTHER;
     }
 
-    private static Optional<ProviderReport> reports(
-            String category, JsonMembers source, long gross) {
+    private static Optional<ProviderReport> reports(String category, JsonMembers source, long gross) {
         return switch (category) {
             case "refund" -> refund(source);
-            case "refund_failure" ->
-                    refund(source).map(report -> report.as(ProviderReport.Kind.REFUND_FAILED));
-            case "charge_failure" ->
-                    Optional.of(failedCharge(source, "").as(ProviderReport.Kind.CHARGE_FAILED));
+            case "refund_failure" -> refund(source).map(report -> report.as(ProviderReport.Kind.REFUND_FAILED));
+            case "charge_failure" -> Optional.of(failedCharge(source, "").as(ProviderReport.Kind.CHARGE_FAILED));
             case "dispute" -> dispute(source).map(report -> moved(report, gross));
             default -> Optional.empty();
         };

@@ -44,11 +44,7 @@ public record StripePages(PaymentSettings settings) {
                 new Page<>(
                         Method.POST,
                         ProviderView.WEBHOOKS,
-                        new Page.About(
-                                "Receives a webhook of Stripe",
-                                PaymentPages.JSON,
-                                PaymentPages.JSON,
-                                List.of()),
+                        new Page.About("Receives a webhook of Stripe", PaymentPages.JSON, PaymentPages.JSON, List.of()),
                         Optional.empty(),
                         this::notice),
                 new Page<>(
@@ -67,11 +63,9 @@ public record StripePages(PaymentSettings settings) {
     private static Page.Reading<Payments> leave(PageRequest request) {
         return new Page.Reading<>(
                 PaymentPages.ask(request.path().get(0)),
-                answer ->
-                        answer instanceof Answer.Accepted accepted
-                                        && accepted.document() instanceof CheckoutView view
-                                ? Optional.of(way(view))
-                                : CheckoutPage.of(answer, ""));
+                answer -> answer instanceof Answer.Accepted accepted && accepted.document() instanceof CheckoutView view
+                        ? Optional.of(way(view))
+                        : CheckoutPage.of(answer, ""));
     }
 
     private static PageAnswer way(CheckoutView view) {
@@ -96,10 +90,7 @@ public record StripePages(PaymentSettings settings) {
                 webhook.isOfSession()
                         ? new Verb.Submit<>(RESULT, ignored -> Read.good(webhook.ofSession()))
                         : new Verb.Prepare<>(
-                                RESULT,
-                                ignored ->
-                                        Read.good(
-                                                new Verb.Preparation<>(webhook, webhook::intent))));
+                                RESULT, ignored -> Read.good(new Verb.Preparation<>(webhook, webhook::intent))));
     }
 
     /** Reads a webhook whose secret is in the tenant's partition. */
@@ -107,17 +98,10 @@ public record StripePages(PaymentSettings settings) {
         String number = request.path().get(0);
         int tenant = number.matches("[0-9]{1,9}") ? Integer.parseInt(number) : 0;
         StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.of(tenant));
-        return acknowledged(
-                new Verb.Prepare<>(
-                        RESULT,
-                        ignored ->
-                                Read.good(
-                                        new Verb.Preparation<>(
-                                                webhook,
-                                                () ->
-                                                        isSigned(request, webhook.secret())
-                                                                ? webhook.intent()
-                                                                : forged()))));
+        return acknowledged(new Verb.Prepare<>(
+                RESULT,
+                ignored -> Read.good(new Verb.Preparation<>(
+                        webhook, () -> isSigned(request, webhook.secret()) ? webhook.intent() : forged()))));
     }
 
     /** A command that is refused for its signature. */
@@ -128,11 +112,9 @@ public record StripePages(PaymentSettings settings) {
     private static Page.Reading<Payments> acknowledged(Verb.Single<Payments> verb) {
         return new Page.Reading<>(
                 verb,
-                answer ->
-                        answer instanceof Answer.Accepted
-                                ? Optional.of(
-                                        new PageAnswer(200, PaymentPages.JSON, Map.of(), "{}"))
-                                : Optional.empty());
+                answer -> answer instanceof Answer.Accepted
+                        ? Optional.of(new PageAnswer(200, PaymentPages.JSON, Map.of(), "{}"))
+                        : Optional.empty());
     }
 
     /**

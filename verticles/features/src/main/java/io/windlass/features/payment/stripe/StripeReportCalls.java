@@ -28,29 +28,19 @@ record StripeReportCalls(Payments committed, PaymentSettings settings, long nowN
         StripeFeed.Round asked = feed.request();
         StripeFeed.Id id = feed.id();
         boolean isOwner = id.psp().isOwn() || id.tenant() == settings.stripe().owner();
-        return new StripeCall(
-                "feed " + id + "/" + feed.retry().attempts(),
-                id,
-                api -> api.get(path(asked)),
-                result -> {
-                    List<JsonMembers> data =
-                            result.isSuccess() ? result.members().objects("data") : List.of();
-                    List<BalanceEntry> entries =
-                            data.stream()
-                                    .flatMap(
-                                            one ->
-                                                    StripeObjects.entry(
-                                                            one, one.object("source"), id.tenant())
-                                                            .stream())
-                                    .toList();
-                    return new ReportCommand.NoteFeedPage(
-                            id,
-                            feed.retry().attempts(),
-                            reading(asked, result, data),
-                            entries,
-                            isOwner,
-                            settings.stripe().pollSeconds());
-                });
+        return new StripeCall("feed " + id + "/" + feed.retry().attempts(), id, api -> api.get(path(asked)), result -> {
+            List<JsonMembers> data = result.isSuccess() ? result.members().objects("data") : List.of();
+            List<BalanceEntry> entries = data.stream()
+                    .flatMap(one -> StripeObjects.entry(one, one.object("source"), id.tenant()).stream())
+                    .toList();
+            return new ReportCommand.NoteFeedPage(
+                    id,
+                    feed.retry().attempts(),
+                    reading(asked, result, data),
+                    entries,
+                    isOwner,
+                    settings.stripe().pollSeconds());
+        });
     }
 
     private static String path(StripeFeed.Round asked) {
@@ -59,13 +49,10 @@ record StripeReportCalls(Payments committed, PaymentSettings settings, long nowN
                 + "&created%5Bgte%5D="
                 + Math.max(0, asked.sinceSeconds())
                 + (asked.size() == 0 ? "" : "&expand%5B%5D=data.source")
-                + (asked.after().isEmpty()
-                        ? ""
-                        : "&starting_after=" + StripeApi.encoded(asked.after()));
+                + (asked.after().isEmpty() ? "" : "&starting_after=" + StripeApi.encoded(asked.after()));
     }
 
-    private static StripeFeed.Reading reading(
-            StripeFeed.Round asked, CallResult result, List<JsonMembers> data) {
+    private static StripeFeed.Reading reading(StripeFeed.Round asked, CallResult result, List<JsonMembers> data) {
         if (!result.isSuccess()) {
             return new StripeFeed.Reading(
                     asked,
@@ -85,11 +72,11 @@ record StripeReportCalls(Payments committed, PaymentSettings settings, long nowN
         }
         String last = data.isEmpty() ? "" : StripeObjects.id(data.get(data.size() - 1), "id");
         boolean hasMore =
-                Boolean.TRUE.equals(members.get("has_more"))
-                        && !last.isEmpty()
-                        && !last.equals(asked.after());
-        long newest =
-                data.stream().mapToLong(one -> one.number("created").orElse(0L)).max().orElse(0);
+                Boolean.TRUE.equals(members.get("has_more")) && !last.isEmpty() && !last.equals(asked.after());
+        long newest = data.stream()
+                .mapToLong(one -> one.number("created").orElse(0L))
+                .max()
+                .orElse(0);
         return new StripeFeed.Reading(
                 asked, hasMore ? StripeFeed.Ending.MORE : StripeFeed.Ending.LAST, last, newest, "");
     }
@@ -104,8 +91,7 @@ record StripeReportCalls(Payments committed, PaymentSettings settings, long nowN
                 "dispute " + dispute.id() + "/" + attempt,
                 committed.stripe.feed(dispute.payment()),
                 api -> api.get("/v1/disputes/" + StripeApi.encoded(dispute.id().disputeId())),
-                result ->
-                        new ReportCommand.NoteDisputeLookUp(
-                                dispute.id(), attempt, StripeObjects.dispute(result.members())));
+                result -> new ReportCommand.NoteDisputeLookUp(
+                        dispute.id(), attempt, StripeObjects.dispute(result.members())));
     }
 }

@@ -50,8 +50,7 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
                     api -> api.get("/v1/payment_intents/" + StripeApi.encoded(session.intent())),
                     result -> noteCharge(session, standing.failure().doubtedCharge(), result));
         }
-        return new StripeCall(
-                name, account, api -> call(api, session, payment), result -> note(session, result));
+        return new StripeCall(name, account, api -> call(api, session, payment), result -> note(session, result));
     }
 
     private static StripeCommand note(StripeSession session, CallResult result) {
@@ -68,16 +67,12 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
     }
 
     /** A declined attempt is never the latest charge of an intent that has succeeded. */
-    private static ReportCommand noteCharge(
-            StripeSession session, String doubted, CallResult result) {
+    private static ReportCommand noteCharge(StripeSession session, String doubted, CallResult result) {
         JsonMembers intent = result.isSuccess() ? result.members() : JsonMembers.NONE;
         boolean isLatest =
                 !doubted.isEmpty() && StripeObjects.id(intent, "latest_charge").equals(doubted);
         return new ReportCommand.NoteChargeLookUp(
-                session.id(),
-                session.retry().attempts(),
-                result.isSuccess(),
-                isLatest || StripeNews.isFailed(intent));
+                session.id(), session.retry().attempts(), result.isSuccess(), isLatest || StripeNews.isFailed(intent));
     }
 
     private HttpCall call(StripeApi api, StripeSession session, Payment payment) {
@@ -87,8 +82,7 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
         String path = SESSIONS + "/" + StripeApi.encoded(session.sessionId());
         return session.step() == Step.EXPIRE
                 ? api.post(path + "/expire", key("expire", session.id()), Map.of())
-                : api.get(
-                        session.intent().isEmpty() ? path : path + "?expand%5B%5D=payment_intent");
+                : api.get(session.intent().isEmpty() ? path : path + "?expand%5B%5D=payment_intent");
     }
 
     /**
@@ -96,10 +90,8 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
      */
     private static String creationKey(Payment payment) {
         return payment.attempts().stream()
-                .filter(
-                        attempt ->
-                                attempt.result().startsWith("status 5")
-                                        || attempt.result().endsWith(KEY_USED))
+                .filter(attempt -> attempt.result().startsWith("status 5")
+                        || attempt.result().endsWith(KEY_USED))
                 .reduce((earlier, later) -> later)
                 .map(error -> key("payment-" + error.timeNanos(), payment.id()))
                 .orElse(key("payment", payment.id()));
@@ -131,12 +123,8 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
             Order order = payment.orders().get(i);
             String item = "line_items[" + i + "]";
             form.put(item + "[quantity]", "1");
-            form.put(
-                    item + "[price_data][currency]",
-                    payment.money().code().toLowerCase(Locale.ROOT));
-            form.put(
-                    item + "[price_data][unit_amount]",
-                    StripeMoney.text(payment.money(), order.amount()));
+            form.put(item + "[price_data][currency]", payment.money().code().toLowerCase(Locale.ROOT));
+            form.put(item + "[price_data][unit_amount]", StripeMoney.text(payment.money(), order.amount()));
             form.put(item + "[price_data][product_data][name]", name(payment, i, details));
         }
         return form;
@@ -147,10 +135,8 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
         Order order = payment.orders().get(index);
         return details.describe(index)
                 .or(details::describe)
-                .orElseGet(
-                        () ->
-                                committed.orderers.contains(payment.id())
-                                        ? committed.seller(payment, order).name()
-                                        : "Order " + order.orderId());
+                .orElseGet(() -> committed.orderers.contains(payment.id())
+                        ? committed.seller(payment, order).name()
+                        : "Order " + order.orderId());
     }
 }

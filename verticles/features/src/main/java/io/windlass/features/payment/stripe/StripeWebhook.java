@@ -61,8 +61,7 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
 
     /** The command for a webhook about a session of the node's account, which needs no question. */
     Verb.Intent<Payments> ofSession() {
-        return Home.intent(
-                named().tenant(), StripeCommand.NoteSession.ofWebhook(named(), type, object));
+        return Home.intent(named().tenant(), StripeCommand.NoteSession.ofWebhook(named(), type, object));
     }
 
     /** The secret of the sender's account, once the question is answered; empty for none. */
@@ -77,16 +76,12 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
 
     @Override
     public BoundLookup<Payments> question(int index) {
-        String intent =
-                StripeObjects.id(
-                        object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
+        String intent = StripeObjects.id(object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
         Optional<Payment.Id> session = isOfSession() ? Optional.of(named()) : Optional.empty();
-        return new Find(sender, session, intent, settings.psp())
-                .into(
-                        found -> {
-                            account = found.account.or(() -> account);
-                            payment = found.payment.or(() -> payment);
-                        });
+        return new Find(sender, session, intent, settings.psp()).into(found -> {
+            account = found.account.or(() -> account);
+            payment = found.payment.or(() -> payment);
+        });
     }
 
     @Override
@@ -97,8 +92,7 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
     private record Found(Optional<StripeAccount> account, Optional<Payment.Id> payment) {}
 
     /** Finds the payment that a session names, or else that of a payment intent. */
-    private record Find(
-            Optional<Integer> sender, Optional<Payment.Id> session, String intent, Psp ofNode)
+    private record Find(Optional<Integer> sender, Optional<Payment.Id> session, String intent, Psp ofNode)
             implements RowLookup<Payments, Found> {
         @Override
         public Found read(Payments committed, Moment now) {
@@ -111,19 +105,15 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
                         committed
                                 .payments
                                 .find(session.get())
-                                .filter(one -> committed.books.standing(one).psp().isOwn())
+                                .filter(one ->
+                                        committed.books.standing(one).psp().isOwn())
                                 .map(Payment::id));
             }
-            Stream<StripeFeed.Id> feeds =
-                    sender.isPresent()
-                            ? Stream.of(ownFeed(sender.get(), account))
-                            : committed
-                                    .stripe
-                                    .feedsByTime
-                                    .between(0, Long.MAX_VALUE, FEEDS_MAX)
-                                    .stream()
-                                    .map(StripeFeed::id)
-                                    .filter(id -> id.psp() == ofNode);
+            Stream<StripeFeed.Id> feeds = sender.isPresent()
+                    ? Stream.of(ownFeed(sender.get(), account))
+                    : committed.stripe.feedsByTime.between(0, Long.MAX_VALUE, FEEDS_MAX).stream()
+                            .map(StripeFeed::id)
+                            .filter(id -> id.psp() == ofNode);
             return new Found(
                     account,
                     feeds.flatMap(id -> committed.stripe.payment(id, intent).stream())
@@ -138,12 +128,8 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
 
     private StripeFeed.Id feed() {
         return sender.map(tenant -> ownFeed(tenant, account))
-                .orElseGet(
-                        () ->
-                                new StripeFeed.Id(
-                                        payment.map(Payment.Id::tenant)
-                                                .orElse(settings.stripe().owner()),
-                                        settings.psp()));
+                .orElseGet(() -> new StripeFeed.Id(
+                        payment.map(Payment.Id::tenant).orElse(settings.stripe().owner()), settings.psp()));
     }
 
     /** The command, once the question is answered. */
@@ -153,18 +139,13 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
         if (isOfSession() || !settings.isUpgraded().getAsBoolean()) {
             return Home.intent(id.tenant(), StripeCommand.NoteSession.ofWebhook(id, type, object));
         }
-        List<BalanceEntry> entries =
-                object.objects("balance_transactions").stream()
-                        .flatMap(one -> StripeObjects.entry(one, object, id.tenant()).stream())
-                        .toList();
-        boolean movesMoney =
-                type.matches(
-                        "(refund|charge[.](dispute|refund)|payout|transfer|balance|topup)[.].*"
-                                + "|charge[.]refunded");
+        List<BalanceEntry> entries = object.objects("balance_transactions").stream()
+                .flatMap(one -> StripeObjects.entry(one, object, id.tenant()).stream())
+                .toList();
+        boolean movesMoney = type.matches(
+                "(refund|charge[.](dispute|refund)|payout|transfer|balance|topup)[.].*" + "|charge[.]refunded");
         return Home.intent(
-                id.tenant(),
-                new ReportCommand.NoteReports(
-                        feed, id.paymentId(), reports(), entries, movesMoney));
+                id.tenant(), new ReportCommand.NoteReports(feed, id.paymentId(), reports(), entries, movesMoney));
     }
 
     private List<ProviderReport> reports() {
@@ -176,15 +157,12 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
         }
         return switch (type) {
             case "charge.refunded" ->
-                    object.object("refunds").objects("data").stream()
-                            .flatMap(one -> StripeObjects.refund(one).stream())
-                            .toList();
-            case "charge.failed" ->
-                    List.of(StripeObjects.failedCharge(object, StripeObjects.id(object, "id")));
+                object.object("refunds").objects("data").stream()
+                        .flatMap(one -> StripeObjects.refund(one).stream())
+                        .toList();
+            case "charge.failed" -> List.of(StripeObjects.failedCharge(object, StripeObjects.id(object, "id")));
             case "payment_intent.payment_failed" ->
-                    List.of(
-                            StripeObjects.failedCharge(
-                                    object, StripeObjects.id(object, "latest_charge")));
+                List.of(StripeObjects.failedCharge(object, StripeObjects.id(object, "latest_charge")));
             default -> List.of();
         };
     }

@@ -72,14 +72,12 @@ public record Batch(ByteBuffer bytes) {
     }
 
     private static int checksum(ByteBuffer bytes) {
-        return Hashes.crc32c(
-                bytes.array(), bytes.arrayOffset() + ATTRIBUTES, bytes.capacity() - ATTRIBUTES);
+        return Hashes.crc32c(bytes.array(), bytes.arrayOffset() + ATTRIBUTES, bytes.capacity() - ATTRIBUTES);
     }
 
     /** Completes a batch with its length and its checksum. */
     static Batch sealed(ByteBuffer bytes) {
-        return new Batch(
-                bytes.putInt(LENGTH, bytes.capacity() - AFTER_LENGTH).putInt(CRC, checksum(bytes)));
+        return new Batch(bytes.putInt(LENGTH, bytes.capacity() - AFTER_LENGTH).putInt(CRC, checksum(bytes)));
     }
 
     ByteBuffer copy() {
@@ -116,9 +114,8 @@ public record Batch(ByteBuffer bytes) {
 
     /** Returns a copy whose messages have the timestamp {@code millis}. */
     public Batch withAppendTime(long millis) {
-        return sealed(
-                copy().putShort(ATTRIBUTES, (short) (bytes.getShort(ATTRIBUTES) | APPEND_TIME))
-                        .putLong(MAX_TIME, millis));
+        return sealed(copy().putShort(ATTRIBUTES, (short) (bytes.getShort(ATTRIBUTES) | APPEND_TIME))
+                .putLong(MAX_TIME, millis));
     }
 
     /** Notes in place whether all messages have keys, so that a rule need not decompress them. */

@@ -26,9 +26,7 @@ public final class BatchException extends Exception {
 
     static BatchException tooLarge(String what, int bytesMax) {
         return new BatchException(
-                Malformed.COMMAND_TOO_LARGE,
-                what + " may have " + bytesMax + " bytes once decompressed",
-                null);
+                Malformed.COMMAND_TOO_LARGE, what + " may have " + bytesMax + " bytes once decompressed", null);
     }
 
     /** Whether the records may be sound, and only exceed a limit. */

@@ -17,8 +17,7 @@ public final class BatchFilter {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         all.write(batch.bytes().array(), batch.bytes().arrayOffset(), Batch.HEAD);
         try (RecordBatchReader reader = new RecordBatchReader(batch, unpacker);
-                OutputStream records =
-                        batch.isCompressed() ? unpacker.pack(batch.codec(), all) : all) {
+                OutputStream records = batch.isCompressed() ? unpacker.pack(batch.codec(), all) : all) {
             for (int index = 0; index < kept.length(); index++) {
                 reader.next();
                 if (kept.get(index)) {
@@ -30,7 +29,6 @@ public final class BatchFilter {
         } catch (IOException e) {
             throw new Invariant("records could not be compressed", e);
         }
-        return Batch.sealed(
-                ByteBuffer.wrap(all.toByteArray()).putInt(Batch.COUNT, kept.cardinality()));
+        return Batch.sealed(ByteBuffer.wrap(all.toByteArray()).putInt(Batch.COUNT, kept.cardinality()));
     }
 }

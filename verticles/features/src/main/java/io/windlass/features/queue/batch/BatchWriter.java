@@ -21,7 +21,8 @@ public final class BatchWriter {
 
     /** Encodes one or more messages as a batch without a producer id. */
     public static Batch write(List<KeyedValue> messages) {
-        int bytesMax = Batch.HEAD + messages.stream().mapToInt(BatchWriter::bytesMax).sum();
+        int bytesMax =
+                Batch.HEAD + messages.stream().mapToInt(BatchWriter::bytesMax).sum();
         return new BatchWriter(bytesMax).all(messages);
     }
 

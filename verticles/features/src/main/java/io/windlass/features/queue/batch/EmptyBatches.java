@@ -15,14 +15,11 @@ public final class EmptyBatches {
     /** The control batch that ends a transaction in a partition. */
     public static Batch marker(long producer, int epoch, boolean isCommit, long timeMillis) {
         // Zigzag lengths. The key is a version and the type, the value a version and an epoch.
-        byte[] record = {
-            32, 0, 0, 0, 8, 0, 0, 0, (byte) (isCommit ? 1 : 0), 12, 0, 0, 0, 0, 0, 0, 0
-        };
-        return Batch.sealed(
-                head(record.length, timeMillis, producer, epoch)
-                        .putShort(Batch.ATTRIBUTES, (short) (Batch.TRANSACTIONAL | Batch.CONTROL))
-                        .putInt(Batch.COUNT, 1)
-                        .put(Batch.HEAD, record));
+        byte[] record = {32, 0, 0, 0, 8, 0, 0, 0, (byte) (isCommit ? 1 : 0), 12, 0, 0, 0, 0, 0, 0, 0};
+        return Batch.sealed(head(record.length, timeMillis, producer, epoch)
+                .putShort(Batch.ATTRIBUTES, (short) (Batch.TRANSACTIONAL | Batch.CONTROL))
+                .putInt(Batch.COUNT, 1)
+                .put(Batch.HEAD, record));
     }
 
     private static ByteBuffer head(int recordBytes, long timeMillis, long producer, int epoch) {

@@ -20,8 +20,7 @@ public record LoggedBatch(long offset, Batch batch) {
     /** The batch as consumers get it, in two pieces; the second shares the stored bytes. */
     public List<ByteBuffer> pieces() {
         return List.of(
-                head(ByteBuffer.allocate(HEAD_BYTES)),
-                batch.bytes().slice(HEAD_BYTES, batch.size() - HEAD_BYTES));
+                head(ByteBuffer.allocate(HEAD_BYTES)), batch.bytes().slice(HEAD_BYTES, batch.size() - HEAD_BYTES));
     }
 
     /** The batch as consumers get it, in an array of its own. */

@@ -52,10 +52,9 @@ public final class RecordBatchReader implements AutoCloseable {
      * The size of the largest message that can be decoded within the memory of {@code unpacker}.
      */
     public static int messageBytesMax(Unpacker unpacker) {
-        return (int)
-                Math.min(
-                        Unpacker.BYTES_MAX,
-                        Math.max(MESSAGE_BYTES_MIN, unpacker.memory().limit() / COPIES));
+        return (int) Math.min(
+                Unpacker.BYTES_MAX,
+                Math.max(MESSAGE_BYTES_MIN, unpacker.memory().limit() / COPIES));
     }
 
     /**

@@ -65,19 +65,14 @@ final class Cleaner implements LogJob<Topics> {
         this.id = lane.id();
         this.begun = rows.compactions.of(lane);
         this.oldNanos = oldNanos;
-        this.tombstoneNanos =
-                BatchLocation.nanos(rows.configs.of(id.topic()).deleteRetentionMillis());
-        this.mapLimit =
-                begun.running().exists() ? begun.running().mappedEnd() : rows.stableEnd(lane);
+        this.tombstoneNanos = BatchLocation.nanos(rows.configs.of(id.topic()).deleteRetentionMillis());
+        this.mapLimit = begun.running().exists() ? begun.running().mappedEnd() : rows.stableEnd(lane);
         this.newestOffset = rows.indexes.newest(lane).offset();
         this.mappedEnd = begun.dirtyStart(lane);
         this.expectedCursor = begun.cursor(lane);
         MemoryPool memory = unpacker.memory();
-        long slots =
-                Math.min(4 * (mapLimit - mappedEnd), memory.free() / 2 / KeyOffsets.SLOT_BYTES);
-        int slotsMax =
-                Integer.highestOneBit(
-                        (int) Math.max(KeyOffsets.SLOTS_MIN, Math.min(slots, 1 << 26)));
+        long slots = Math.min(4 * (mapLimit - mappedEnd), memory.free() / 2 / KeyOffsets.SLOT_BYTES);
+        int slotsMax = Integer.highestOneBit((int) Math.max(KeyOffsets.SLOTS_MIN, Math.min(slots, 1 << 26)));
         this.keys = new KeyOffsets(slotsMax);
         this.heldBytes = (long) slotsMax * KeyOffsets.SLOT_BYTES + chunkBytes();
         memory.acquire(heldBytes);
@@ -95,16 +90,9 @@ final class Cleaner implements LogJob<Topics> {
     @Override
     public Optional<Step<Topics>> next(Topics rows, long nowNanos) {
         return rows.lane(id)
-                .filter(
-                        lane ->
-                                rows.configs.of(id.topic()).isCompacted()
-                                        && lane.start() < newestOffset)
+                .filter(lane -> rows.configs.of(id.topic()).isCompacted() && lane.start() < newestOffset)
                 .filter(lane -> rows.compactions.of(lane).finished().equals(begun.finished()))
-                .flatMap(
-                        lane ->
-                                isMapped
-                                        ? copying(rows, lane, nowNanos)
-                                        : Optional.of(mapping(rows, lane)));
+                .flatMap(lane -> isMapped ? copying(rows, lane, nowNanos) : Optional.of(mapping(rows, lane)));
     }
 
     private Step<Topics> mapping(Topics rows, TopicPartition lane) {
@@ -121,24 +109,17 @@ final class Cleaner implements LogJob<Topics> {
 
     /** Adds the keys of a batch, and returns whether the map takes more. */
     private boolean map(QueueLog log, BatchLocation place) {
-        isMapped =
-                mappedEnd >= mapLimit
-                        || (place.timeNanos() > oldNanos && !begun.running().exists());
+        isMapped = mappedEnd >= mapLimit
+                || (place.timeNanos() > oldNanos && !begun.running().exists());
         if (!isMapped) {
             LoggedBatch logged = log.batch(place);
-            scan(
-                    logged,
-                    place,
-                    (index, offset, record) -> {
-                        if (offset >= mappedEnd && !isMapped) {
-                            isMapped =
-                                    offset >= mapLimit
-                                            || !record.key()
-                                                    .map(key -> keys.put(key, offset))
-                                                    .orElse(true);
-                            mappedEnd = offset;
-                        }
-                    });
+            scan(logged, place, (index, offset, record) -> {
+                if (offset >= mappedEnd && !isMapped) {
+                    isMapped = offset >= mapLimit
+                            || !record.key().map(key -> keys.put(key, offset)).orElse(true);
+                    mappedEnd = offset;
+                }
+            });
             mappedEnd = isMapped ? mappedEnd : logged.end();
         }
         return !isMapped;
@@ -155,9 +136,7 @@ final class Cleaner implements LogJob<Topics> {
             chunk = Optional.empty();
             expectedCursor = cursor;
         }
-        if (restarts > RESTARTS_MAX
-                || cursor >= copyEnd()
-                || !now.takes(Math.min(mappedEnd, mapLimit))) {
+        if (restarts > RESTARTS_MAX || cursor >= copyEnd() || !now.takes(Math.min(mappedEnd, mapLimit))) {
             return Optional.empty();
         }
         Chunk open = chunk.orElseGet(() -> new Chunk(cursor, chunkBytes()));
@@ -171,58 +150,41 @@ final class Cleaner implements LogJob<Topics> {
         return Math.max(begun.finished().offset(), Math.min(mappedEnd, newestOffset));
     }
 
-    private Optional<Command<Topics>> copy(
-            QueueLog log, LaneIndex index, Chunk open, long nowNanos) {
+    private Optional<Command<Topics>> copy(QueueLog log, LaneIndex index, Chunk open, long nowNanos) {
         List<BatchLocation> next = new ArrayList<>();
         work = 0;
-        index.walkAll(
-                log,
-                open.end(),
-                place -> {
-                    if (place.offset() >= copyEnd() || !open.takes(place)) {
-                        return !next.add(place);
-                    }
-                    clean(log, place, open, nowNanos);
-                    return work < STEP_BYTES;
-                });
+        index.walkAll(log, open.end(), place -> {
+            if (place.offset() >= copyEnd() || !open.takes(place)) {
+                return !next.add(place);
+            }
+            clean(log, place, open, nowNanos);
+            return work < STEP_BYTES;
+        });
         if (next.isEmpty()) {
             return Optional.empty();
         }
         chunk = Optional.empty();
         expectedCursor = next.get(0).offset();
-        return Optional.of(
-                open.command(
-                        id,
-                        next.get(0),
-                        Math.min(mappedEnd, mapLimit),
-                        expectedCursor >= copyEnd()));
+        return Optional.of(open.command(id, next.get(0), Math.min(mappedEnd, mapLimit), expectedCursor >= copyEnd()));
     }
 
     /** Adds what stays of a batch to the chunk. Markers and aborted batches never stay. */
     private void clean(QueueLog log, BatchLocation place, Chunk open, long nowNanos) {
         LoggedBatch logged = log.batch(place);
-        long cleanedAt =
-                log.event(place.sequence()) instanceof Compacted earlier
-                        ? earlier.cause().pieces().get(place.part()).cleanedAtNanos()
-                        : 0;
+        long cleanedAt = log.event(place.sequence()) instanceof Compacted earlier
+                ? earlier.cause().pieces().get(place.part()).cleanedAtNanos()
+                : 0;
         boolean keepsTombstones = cleanedAt == 0 || cleanedAt + tombstoneNanos > nowNanos;
         BitSet kept = new BitSet();
         BitSet tombstones = new BitSet();
-        boolean isWhole =
-                scan(
-                        logged,
-                        place,
-                        (index, offset, record) -> {
-                            boolean isTombstone = record.key().isPresent() && !record.hasValue();
-                            boolean stays =
-                                    offset >= open.from()
-                                            && (keepsTombstones || !isTombstone)
-                                            && record.key()
-                                                    .filter(key -> keys.hasLater(key, offset))
-                                                    .isEmpty();
-                            kept.set(index, stays);
-                            tombstones.set(index, stays && isTombstone);
-                        });
+        boolean isWhole = scan(logged, place, (index, offset, record) -> {
+            boolean isTombstone = record.key().isPresent() && !record.hasValue();
+            boolean stays = offset >= open.from()
+                    && (keepsTombstones || !isTombstone)
+                    && record.key().filter(key -> keys.hasLater(key, offset)).isEmpty();
+            kept.set(index, stays);
+            tombstones.set(index, stays && isTombstone);
+        });
         open.replace(place, logged.end());
         if (!isWhole) {
             open.keep(logged, 0, false);
@@ -238,8 +200,7 @@ final class Cleaner implements LogJob<Topics> {
         try {
             return kept.cardinality() == logged.batch().count()
                     ? logged
-                    : new LoggedBatch(
-                            logged.offset(), BatchFilter.keep(logged.batch(), kept, unpacker));
+                    : new LoggedBatch(logged.offset(), BatchFilter.keep(logged.batch(), kept, unpacker));
         } catch (BatchException e) {
             throw new Invariant("a batch could be read only once", e);
         }

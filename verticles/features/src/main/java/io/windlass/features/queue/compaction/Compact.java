@@ -18,8 +18,7 @@ import java.util.List;
  * @param pieces at least one; the last ends where {@code extent} does
  */
 @Message(value = 0x0840, format = 3)
-public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Piece> pieces)
-        implements QueueCommand {
+public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Piece> pieces) implements QueueCommand {
     /**
      * A batch that has its base offset in its header.
      *
@@ -34,7 +33,9 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
 
     @Override
     public int bytes() {
-        return pieces.stream().mapToInt(piece -> piece.batch.size() + Batch.HEAD).sum();
+        return pieces.stream()
+                .mapToInt(piece -> piece.batch.size() + Batch.HEAD)
+                .sum();
     }
 
     /** The copy comes before the gain, so a full disk takes only one that is well worth it. */
@@ -45,12 +46,11 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        boolean isNext =
-                state.lane(lane)
-                        .filter(found -> state.configs.of(lane.topic()).isCompacted())
-                        .filter(found -> state.compactions.of(found).cursor(found) == extent.from())
-                        .filter(found -> state.compactions.of(found).takes(extent.mappedEnd()))
-                        .isPresent();
+        boolean isNext = state.lane(lane)
+                .filter(found -> state.configs.of(lane.topic()).isCompacted())
+                .filter(found -> state.compactions.of(found).cursor(found) == extent.from())
+                .filter(found -> state.compactions.of(found).takes(extent.mappedEnd()))
+                .isPresent();
         return isNext ? Outcome.logged(new Compacted(this)) : Outcome.answered(Logs.DONE);
     }
 }

@@ -20,10 +20,7 @@ public record Compacted(Compact cause) implements BatchEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         state.compactions.add(
-                state.lane(cause.lane()).orElseThrow(),
-                cause.extent(),
-                places(moment.sequence()),
-                moment);
+                state.lane(cause.lane()).orElseThrow(), cause.extent(), places(moment.sequence()), moment);
     }
 
     /** A gap belongs to the batch after it, so that a read from any offset gets further. */
@@ -32,13 +29,8 @@ public record Compacted(Compact cause) implements BatchEvent {
         List<BatchLocation> places = new ArrayList<>();
         long offset = cause.extent().from();
         for (Compact.Piece piece : cause.pieces()) {
-            places.add(
-                    new BatchLocation(
-                            offset,
-                            sequence,
-                            places.size(),
-                            piece.batch().size(),
-                            piece.appendedAtNanos()));
+            places.add(new BatchLocation(
+                    offset, sequence, places.size(), piece.batch().size(), piece.appendedAtNanos()));
             offset = piece.logged().end();
         }
         return places;

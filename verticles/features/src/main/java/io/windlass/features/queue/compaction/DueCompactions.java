@@ -28,17 +28,10 @@ public final class DueCompactions {
         for (TopicPartition lane : rows.someLanes(Hashes.mix(nowNanos), LANES_MAX)) {
             TopicConfig config = rows.configs.of(lane.id().topic());
             if (config.isCompacted()) {
-                long pause =
-                        Math.min(
-                                PAUSE_MILLIS,
-                                Math.min(config.segmentMillis(), config.maxCompactionLagMillis()));
-                long oldNanos =
-                        nowNanos
-                                - BatchLocation.nanos(
-                                        Math.max(pause, config.minCompactionLagMillis()));
+                long pause = Math.min(PAUSE_MILLIS, Math.min(config.segmentMillis(), config.maxCompactionLagMillis()));
+                long oldNanos = nowNanos - BatchLocation.nanos(Math.max(pause, config.minCompactionLagMillis()));
                 boolean hasRested =
-                        rows.compactions.of(lane).finishedAtNanos() + BatchLocation.nanos(pause)
-                                <= nowNanos;
+                        rows.compactions.of(lane).finishedAtNanos() + BatchLocation.nanos(pause) <= nowNanos;
                 if (hasRested && isDue(rows, lane, config, oldNanos, nowNanos)) {
                     return Optional.of(new Cleaner(unpacker, rows, lane, oldNanos));
                 }
@@ -47,17 +40,14 @@ public final class DueCompactions {
         return Optional.empty();
     }
 
-    private static boolean isDue(
-            Topics rows, TopicPartition lane, TopicConfig config, long oldNanos, long nowNanos) {
+    private static boolean isDue(Topics rows, TopicPartition lane, TopicConfig config, long oldNanos, long nowNanos) {
         if (lane.start() == lane.end() || rows.indexes.newest(lane).offset() <= lane.start()) {
             return false;
         }
         Compaction state = rows.compactions.of(lane);
         Compaction.Pass last = state.finished();
-        boolean hasOldTombstone =
-                last.offset() > lane.start()
-                        && last.tombstoneAtNanos()
-                                <= nowNanos - BatchLocation.nanos(config.deleteRetentionMillis());
+        boolean hasOldTombstone = last.offset() > lane.start()
+                && last.tombstoneAtNanos() <= nowNanos - BatchLocation.nanos(config.deleteRetentionMillis());
         if (state.running().exists() || hasOldTombstone) {
             return true;
         }
@@ -65,8 +55,7 @@ public final class DueCompactions {
         if (from >= rows.stableEnd(lane)) {
             return false;
         }
-        long lateNanos =
-                Math.min(oldNanos, nowNanos - BatchLocation.nanos(config.maxCompactionLagMillis()));
+        long lateNanos = Math.min(oldNanos, nowNanos - BatchLocation.nanos(config.maxCompactionLagMillis()));
         long dirty = rows.indexes.bytesUntil(lane, from, oldNanos);
         long all = Math.min(lane.bytes(), dirty + state.bytes());
         return dirty > 0

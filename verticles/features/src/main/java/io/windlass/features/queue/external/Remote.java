@@ -30,14 +30,9 @@ record Remote(RemoteBroker broker) {
         return call(work, Plan.Done::new);
     }
 
-    Step<Topics> call(
-            Function<Session, Step<Topics>> work, Function<Answer, Step<Topics>> onFailure) {
-        return new Plan.Call<>(
-                resume ->
-                        broker.call(
-                                work,
-                                step -> resume.accept(() -> step),
-                                failure -> resume.accept(() -> onFailure.apply(failure))));
+    Step<Topics> call(Function<Session, Step<Topics>> work, Function<Answer, Step<Topics>> onFailure) {
+        return new Plan.Call<>(resume -> broker.call(
+                work, step -> resume.accept(() -> step), failure -> resume.accept(() -> onFailure.apply(failure))));
     }
 
     Step<Topics> pause(Supplier<Step<Topics>> then) {
@@ -62,8 +57,7 @@ record Remote(RemoteBroker broker) {
 
     /** The refusal of something that only the embedded queue does. */
     static Answer unsupported(String field, String what) {
-        return new Malformed(
-                FieldType.INVALID_FIELD, field, what + " is missing with queue.backend=kafka");
+        return new Malformed(FieldType.INVALID_FIELD, field, what + " is missing with queue.backend=kafka");
     }
 
     static Step<Topics> done(Document document) {
@@ -79,7 +73,9 @@ record Remote(RemoteBroker broker) {
         Map<String, Integer> counts = new HashMap<>();
         lanes.forEach(lane -> counts.computeIfAbsent(lane.topic(), kafka::partitions));
         return kafka.offsets(
-                lanes.stream().filter(lane -> lane.partition() < counts.get(lane.topic())).toList(),
+                lanes.stream()
+                        .filter(lane -> lane.partition() < counts.get(lane.topic()))
+                        .toList(),
                 Broker.LATEST);
     }
 }

@@ -78,42 +78,39 @@ public final class RemoteEndpoints {
         return switch (embedded.method() + " " + path.substring(path.lastIndexOf('/') + 1)) {
             case "PUT {topic}" -> change();
             case "GET {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().show(id));
-            case "DELETE {topic}" -> runs(Topic.Id.class, (in, id) -> in.topics().remove(id));
-            case "GET topics" -> runs(ListTopics.class, (in, list) -> in.topics().list(list));
-            case "GET partitions" -> runs(Topic.Id.class, (in, id) -> in.topics().partitions(id));
+            case "DELETE {topic}" ->
+                runs(Topic.Id.class, (in, id) -> in.topics().remove(id));
+            case "GET topics" ->
+                runs(ListTopics.class, (in, list) -> in.topics().list(list));
+            case "GET partitions" ->
+                runs(Topic.Id.class, (in, id) -> in.topics().partitions(id));
             case "POST messages" ->
-                    runs(
-                            SendRequest.class,
-                            (in, send) -> in.messages().send(send, in.request.timeNanos()));
-            case "GET messages" -> runs(ReadRequest.class, (in, read) -> in.messages().read(read));
+                runs(SendRequest.class, (in, send) -> in.messages().send(send, in.request.timeNanos()));
+            case "GET messages" ->
+                runs(ReadRequest.class, (in, read) -> in.messages().read(read));
             case "GET dead-letters" ->
-                    runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
+                runs(ReadLetters.Wanted.class, (in, page) -> in.messages().deadLetters(page));
             case "POST poll" ->
-                    runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request));
+                runs(PollRequest.class, (in, poll) -> in.groups().poll(poll, in.request));
             case "POST ack" ->
-                    runs(GroupEndpoints.AckRequest.class, (in, ack) -> in.groups().settle(ack));
+                runs(GroupEndpoints.AckRequest.class, (in, ack) -> in.groups().settle(ack));
             case "POST nack" ->
-                    runs(GroupEndpoints.NackRequest.class, (in, nack) -> in.groups().settle(nack));
+                runs(GroupEndpoints.NackRequest.class, (in, nack) -> in.groups().settle(nack));
             case "POST extend" ->
-                    runs(
-                            GroupEndpoints.ExtendRequest.class,
-                            (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
-            case "POST leave" ->
-                    runs(
-                            GroupEndpoints.LeaveRequest.class,
-                            (in, leave) -> leave.run(in.logs.count()));
+                runs(
+                        GroupEndpoints.ExtendRequest.class,
+                        (in, extend) -> extend.plan(in.logs.spread()).begin(in.logs.count()));
+            case "POST leave" -> runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.logs.count()));
             case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(in.logs.count()));
             case "DELETE messages" ->
-                    runs(
-                            PurgeRequest.class,
-                            (in, purge) -> new Plan.Done<>(Remote.unsupported("", "purging")));
+                runs(PurgeRequest.class, (in, purge) -> new Plan.Done<>(Remote.unsupported("", "purging")));
             case "POST offsets" ->
-                    runs(
-                            GroupEndpoints.OffsetsRequest.class,
-                            (in, seek) -> in.groups().seek(seek.command()));
+                runs(
+                        GroupEndpoints.OffsetsRequest.class,
+                        (in, seek) -> in.groups().seek(seek.command()));
             case "GET {group}" -> runs(Group.Id.class, (in, id) -> in.groups().show(id));
             case "DELETE {group}" ->
-                    runs(Group.Id.class, (in, id) -> GroupPlans.remove(id).begin(in.logs.count()));
+                runs(Group.Id.class, (in, id) -> GroupPlans.remove(id).begin(in.logs.count()));
             case "POST redrive" -> redrive();
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");
@@ -130,16 +127,12 @@ public final class RemoteEndpoints {
         return runs(form, (in, request) -> in.topics().put(TopicRequest.change(form, request)));
     }
 
-    private Endpoint<Topics> runs(
-            RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics>> first) {
+    private Endpoint<Topics> runs(RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics>> first) {
         Verb.Single<Topics> verb = (Verb.Single<Topics>) embedded.verb();
-        Verb.Reader<Plan<Topics>> reader =
-                mirrored(
-                        request ->
-                                count -> {
-                                    Logs logs = new Logs(MIRROR_TENANT, count);
-                                    return first.apply(new Backend(remote, logs, request), request);
-                                });
+        Verb.Reader<Plan<Topics>> reader = mirrored(request -> count -> {
+            Logs logs = new Logs(MIRROR_TENANT, count);
+            return first.apply(new Backend(remote, logs, request), request);
+        });
         return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));
     }
 
@@ -147,28 +140,21 @@ public final class RemoteEndpoints {
         var form = form(LetterEndpoints.RedriveRequest.class);
         return with(
                 form,
-                new Verb.Prepare<>(
-                        Redriven.RESULT,
-                        mirrored(request -> LetterEndpoints.redrive(form.read(request)))));
+                new Verb.Prepare<>(Redriven.RESULT, mirrored(request -> LetterEndpoints.redrive(form.read(request)))));
     }
 
     private Endpoint<Topics> live() {
         var form = form(LiveTopic.Wanted.class);
         Verb.Reader<Verb.Watching<Topics>> reader =
                 mirrored(request -> new RemoteLive(remote.broker(), form.read(request)).watching());
-        return with(
-                form, new Verb.Watch<>(((Verb.Watch<Topics>) embedded.verb()).messages(), reader));
+        return with(form, new Verb.Watch<>(((Verb.Watch<Topics>) embedded.verb()).messages(), reader));
     }
 
     /** Kafka knows no tenants, so only the default tenant may use its topics. */
     private static <T> Verb.Reader<T> mirrored(Function<Request, T> reader) {
-        return request ->
-                request.tenant() == 0
-                        ? Read.good(reader.apply(new Mirrored(request)))
-                        : Read.bad(
-                                FieldType.INVALID_FIELD,
-                                "",
-                                "queue.backend=kafka serves only keys of tenant 0");
+        return request -> request.tenant() == 0
+                ? Read.good(reader.apply(new Mirrored(request)))
+                : Read.bad(FieldType.INVALID_FIELD, "", "queue.backend=kafka serves only keys of tenant 0");
     }
 
     private <R> RecordRequest<R> form(Class<R> type) {

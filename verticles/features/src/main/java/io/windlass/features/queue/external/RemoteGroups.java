@@ -30,17 +30,10 @@ import java.util.Set;
  */
 record RemoteGroups(Remote remote, Logs logs) {
     Step<Topics> poll(PollRequest request, Request client) {
-        Plan<Topics> poll =
-                Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), client);
+        Plan<Topics> poll = Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)
-                .refresh(
-                        topics,
-                        () ->
-                                exported(
-                                        poll,
-                                        request.group(),
-                                        request.autoAck() ? topics : List.of()));
+                .refresh(topics, () -> exported(poll, request.group(), request.autoAck() ? topics : List.of()));
     }
 
     Step<Topics> settle(GroupEndpoints.Settlement all) {
@@ -56,25 +49,18 @@ record RemoteGroups(Remote remote, Logs logs) {
     Step<Topics> seek(SetOffsets all) {
         List<String> topics =
                 all.offsets().stream().map(SetOffsets.Offset::topic).distinct().toList();
-        Step<Topics> seek =
-                remote.call(
-                        kafka ->
-                                exported(
-                                        GroupPlans.commit(resolved(kafka, all), logs.spread()),
-                                        all.group(),
-                                        topics));
+        Step<Topics> seek = remote.call(
+                kafka -> exported(GroupPlans.commit(resolved(kafka, all), logs.spread()), all.group(), topics));
         return new RemoteTopics(remote, logs).refresh(topics, () -> seek);
     }
 
     private static SetOffsets resolved(Session kafka, SetOffsets all) {
-        var ends = Remote.ends(kafka, all.offsets().stream().map(SetOffsets.Offset::lane).toList());
+        var ends = Remote.ends(
+                kafka, all.offsets().stream().map(SetOffsets.Offset::lane).toList());
         var starts = kafka.offsets(List.copyOf(ends.keySet()), Broker.EARLIEST);
         List<SetOffsets.Offset> offsets = new ArrayList<>();
         for (SetOffsets.Offset one : all.offsets()) {
-            offsets.add(
-                    one.within(
-                            starts.getOrDefault(one.lane(), 0L),
-                            ends.getOrDefault(one.lane(), 0L)));
+            offsets.add(one.within(starts.getOrDefault(one.lane(), 0L), ends.getOrDefault(one.lane(), 0L)));
         }
         return SetOffsets.byOutsider(all.group(), offsets);
     }
@@ -85,8 +71,7 @@ record RemoteGroups(Remote remote, Logs logs) {
 
     private Step<Topics> gather(ShowGroup show, int log) {
         if (log < logs.count()) {
-            return new Plan.Ask<>(
-                    Map.of(log, show.question(log)), Plan.ifAccepted(() -> gather(show, log + 1)));
+            return new Plan.Ask<>(Map.of(log, show.question(log)), Plan.ifAccepted(() -> gather(show, log + 1)));
         }
         return show.answer()
                 .map(Plan.ifAccepted(() -> remote.call(kafka -> withEnds(kafka, show.state()))))
@@ -94,15 +79,12 @@ record RemoteGroups(Remote remote, Logs logs) {
     }
 
     private static Step<Topics> withEnds(Session kafka, GroupState state) {
-        var ends =
-                Remote.ends(
-                        kafka, state.partitions().stream().map(GroupState.Share::lane).toList());
+        var ends = Remote.ends(
+                kafka, state.partitions().stream().map(GroupState.Share::lane).toList());
         List<GroupState.Share> shares = new ArrayList<>();
         for (GroupState.Share one : state.partitions()) {
             if (ends.containsKey(one.lane())) {
-                shares.add(
-                        GroupState.Share.of(
-                                one.lane(), one.committed(), ends.get(one.lane()), one.member()));
+                shares.add(GroupState.Share.of(one.lane(), one.committed(), ends.get(one.lane()), one.member()));
             }
         }
         return Remote.done(new GroupState(state.members(), shares, state.rebalances()));
@@ -110,34 +92,29 @@ record RemoteGroups(Remote remote, Logs logs) {
 
     /** Runs a plan, then copies the group's offsets in some topics to Kafka. */
     private Step<Topics> exported(Plan<Topics> plan, Group.Id group, List<String> topics) {
-        return Plan.after(
-                plan.begin(logs.count()),
-                answer -> {
-                    Step<Topics> done = new Plan.Done<>(answer);
-                    // The plan has taken effect, so a failed copy must not change its answer.
-                    return answer instanceof Answer.Accepted && !topics.isEmpty()
-                            ? Plan.after(export(group, Set.copyOf(topics)), copied -> done)
-                            : done;
-                });
+        return Plan.after(plan.begin(logs.count()), answer -> {
+            Step<Topics> done = new Plan.Done<>(answer);
+            // The plan has taken effect, so a failed copy must not change its answer.
+            return answer instanceof Answer.Accepted && !topics.isEmpty()
+                    ? Plan.after(export(group, Set.copyOf(topics)), copied -> done)
+                    : done;
+        });
     }
 
     private Step<Topics> export(Group.Id group, Set<String> topics) {
-        return logs.readAll(
-                new GroupPlans.AllCommitted(group),
-                found -> {
-                    Map<NamedPartition, Long> offsets = new HashMap<>();
-                    found.stream()
-                            .flatMap(List::stream)
-                            .filter(one -> topics.contains(one.lane().topic()))
-                            .forEach(one -> offsets.put(one.lane(), one.offset()));
-                    Step<Topics> done = new Plan.Done<>(Logs.DONE);
-                    return offsets.isEmpty()
-                            ? done
-                            : remote.call(
-                                    kafka -> {
-                                        kafka.commit(group.group(), offsets);
-                                        return done;
-                                    });
-                });
+        return logs.readAll(new GroupPlans.AllCommitted(group), found -> {
+            Map<NamedPartition, Long> offsets = new HashMap<>();
+            found.stream()
+                    .flatMap(List::stream)
+                    .filter(one -> topics.contains(one.lane().topic()))
+                    .forEach(one -> offsets.put(one.lane(), one.offset()));
+            Step<Topics> done = new Plan.Done<>(Logs.DONE);
+            return offsets.isEmpty()
+                    ? done
+                    : remote.call(kafka -> {
+                        kafka.commit(group.group(), offsets);
+                        return done;
+                    });
+        });
     }
 }

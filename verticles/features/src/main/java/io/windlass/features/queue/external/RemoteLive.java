@@ -43,19 +43,14 @@ final class RemoteLive implements Follower<Topics> {
 
     Verb.Watching<Topics> watching() {
         return new Verb.Watching<>(
-                new Verb.Inquiry<>(
-                        wanted.topic().route(), (rows, now) -> new Finding.Later<>(this::ask)),
-                this);
+                new Verb.Inquiry<>(wanted.topic().route(), (rows, now) -> new Finding.Later<>(this::ask)), this);
     }
 
     @Override
     public Plan<Topics> next() {
-        return logs ->
-                news.isEmpty()
-                        ? new Plan.Call<>(
-                                resume ->
-                                        ask(answer -> resume.accept(() -> new Plan.Done<>(answer))))
-                        : new Plan.Done<>(Logs.DONE);
+        return logs -> news.isEmpty()
+                ? new Plan.Call<>(resume -> ask(answer -> resume.accept(() -> new Plan.Done<>(answer))))
+                : new Plan.Done<>(Logs.DONE);
     }
 
     @Override
@@ -68,10 +63,7 @@ final class RemoteLive implements Follower<Topics> {
     private void ask(Consumer<Answer> onAnswer) {
         broker.call(
                 this::read,
-                answer ->
-                        broker.schedule(
-                                () -> onAnswer.accept(answer),
-                                news.isEmpty() ? Remote.PAUSE_NANOS : 0),
+                answer -> broker.schedule(() -> onAnswer.accept(answer), news.isEmpty() ? Remote.PAUSE_NANOS : 0),
                 onAnswer);
     }
 
@@ -82,18 +74,15 @@ final class RemoteLive implements Follower<Topics> {
         if (missing.isPresent()) {
             return missing.get();
         }
-        List<NamedPartition> lanes =
-                wanted.partition()
-                        .map(one -> List.of(new NamedPartition(topic, one)))
-                        .orElseGet(() -> Remote.lanes(topic, partitions));
+        List<NamedPartition> lanes = wanted.partition()
+                .map(one -> List.of(new NamedPartition(topic, one)))
+                .orElseGet(() -> Remote.lanes(topic, partitions));
         Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
         if (next.isEmpty()) {
             begin(lanes, kafka.offsets(lanes, Broker.EARLIEST), ends);
         }
         int bytes = 0;
-        for (int i = 0;
-                i < lanes.size() && bytes < BYTES_WANTED && news.size() < MESSAGES_MAX;
-                i++) {
+        for (int i = 0; i < lanes.size() && bytes < BYTES_WANTED && news.size() < MESSAGES_MAX; i++) {
             turn = (turn + 1) % lanes.size();
             bytes += read(kafka, lanes.get(turn), ends.get(lanes.get(turn)));
         }
@@ -108,18 +97,13 @@ final class RemoteLive implements Follower<Topics> {
         }
         RemoteBroker.Fetched found = kafka.read(lane, from, end, MESSAGES_MAX);
         for (var one : found.messages().entrySet()) {
-            news.add(
-                    new LiveTopic.Come(
-                            "message", ReadMessage.of(partition, one.getKey(), one.getValue())));
+            news.add(new LiveTopic.Come("message", ReadMessage.of(partition, one.getKey(), one.getValue())));
         }
         next.put(partition, found.next());
         return found.messages().values().stream().mapToInt(KeyedValue::bytes).sum();
     }
 
-    private void begin(
-            List<NamedPartition> lanes,
-            Map<NamedPartition, Long> starts,
-            Map<NamedPartition, Long> ends) {
+    private void begin(List<NamedPartition> lanes, Map<NamedPartition, Long> starts, Map<NamedPartition, Long> ends) {
         List<LiveTopic.From> all = new ArrayList<>();
         for (NamedPartition lane : lanes) {
             long from = wanted.from(starts.get(lane), ends.get(lane));

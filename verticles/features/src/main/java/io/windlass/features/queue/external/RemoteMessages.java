@@ -40,34 +40,30 @@ record RemoteMessages(Remote remote, Logs logs) {
             NewMessage message = request.messages().get(i);
             if (message.isAlone()) {
                 String name = message.messageId().isPresent() ? "message_id" : "deliver_at";
-                return new Plan.Done<>(
-                        new Malformed(
-                                FieldType.INVALID_FIELD,
-                                "messages/" + i + "/" + name,
-                                "Kafka has no " + name + ": it needs queue.backend=embedded"));
+                return new Plan.Done<>(new Malformed(
+                        FieldType.INVALID_FIELD,
+                        "messages/" + i + "/" + name,
+                        "Kafka has no " + name + ": it needs queue.backend=embedded"));
             }
         }
         Read<List<KeyedValue>> read = request.contents(nowNanos);
         return read instanceof Read.Good<List<KeyedValue>> good
-                ? remote.call(
-                        kafka -> new Plan.Done<>(send(kafka, request, good.value(), nowNanos)))
+                ? remote.call(kafka -> new Plan.Done<>(send(kafka, request, good.value(), nowNanos)))
                 : new Plan.Done<>(((Read.Bad<?>) read).why());
     }
 
-    private static Answer send(
-            Session kafka, SendRequest request, List<KeyedValue> contents, long nowNanos) {
+    private static Answer send(Session kafka, SendRequest request, List<KeyedValue> contents, long nowNanos) {
         String topic = request.topic().topic();
         int partitions = kafka.partitions(topic);
         List<RemoteBroker.Outgoing> all = new ArrayList<>();
         for (NewMessage message : request.messages()) {
-            Optional<Answer> missing = Remote.missing(partitions, message.partition().orElse(0));
+            Optional<Answer> missing =
+                    Remote.missing(partitions, message.partition().orElse(0));
             if (missing.isPresent()) {
                 return missing.get();
             }
             KeyedValue content = contents.get(all.size());
-            all.add(
-                    new RemoteBroker.Outgoing(
-                            message.partitionOf(content, partitions, nowNanos), content));
+            all.add(new RemoteBroker.Outgoing(message.partitionOf(content, partitions, nowNanos), content));
         }
         List<Document> results = new ArrayList<>();
         for (long offset : kafka.send(topic, all)) {
@@ -88,19 +84,10 @@ record RemoteMessages(Remote remote, Logs logs) {
         }
         long start = offset(kafka, lane, Broker.EARLIEST);
         long end = offset(kafka, lane, Broker.LATEST);
-        long from =
-                request.sinceAtNanos()
-                        .map(
-                                time ->
-                                        offset(
-                                                kafka,
-                                                lane,
-                                                Math.max(0, time) / BatchLocation.NANOS_PER_MILLI))
-                        .map(found -> found < 0 ? end : Math.min(end, found))
-                        .orElseGet(
-                                () ->
-                                        OffsetType.resolve(
-                                                request.offset().orElse("earliest"), start, end));
+        long from = request.sinceAtNanos()
+                .map(time -> offset(kafka, lane, Math.max(0, time) / BatchLocation.NANOS_PER_MILLI))
+                .map(found -> found < 0 ? end : Math.min(end, found))
+                .orElseGet(() -> OffsetType.resolve(request.offset().orElse("earliest"), start, end));
         if (from < start) {
             return new Plan.Done<>(ReadPartition.expired(start));
         }
@@ -109,28 +96,19 @@ record RemoteMessages(Remote remote, Logs logs) {
                 : page(kafka, request, from, end, request.waitNanos());
     }
 
-    private Step<Topics> page(
-            Session kafka, ReadRequest request, long from, long end, long waitNanos) {
+    private Step<Topics> page(Session kafka, ReadRequest request, long from, long end, long waitNanos) {
         NamedPartition lane = lane(request);
         if (from >= end && waitNanos > 0) {
             long left = waitNanos - Remote.PAUSE_NANOS;
             Step<Topics> again =
-                    remote.call(
-                            later ->
-                                    page(
-                                            later,
-                                            request,
-                                            from,
-                                            offset(later, lane, Broker.LATEST),
-                                            left));
+                    remote.call(later -> page(later, request, from, offset(later, lane, Broker.LATEST), left));
             return remote.pause(() -> again);
         }
         RemoteBroker.Fetched found = kafka.read(lane, from, Math.max(from, end), request.limit());
-        List<ReadMessage> messages =
-                found.messages().entrySet().stream()
-                        .filter(one -> request.wants(one.getValue()))
-                        .map(one -> ReadMessage.of(lane.partition(), one.getKey(), one.getValue()))
-                        .toList();
+        List<ReadMessage> messages = found.messages().entrySet().stream()
+                .filter(one -> request.wants(one.getValue()))
+                .map(one -> ReadMessage.of(lane.partition(), one.getKey(), one.getValue()))
+                .toList();
         return Remote.done(new Messages(messages, found.next(), end));
     }
 
@@ -142,16 +120,14 @@ record RemoteMessages(Remote remote, Logs logs) {
                 found -> remote.call(kafka -> deadLetters(kafka, wanted, found.get(0))));
     }
 
-    private record FindLetters(ReadLetters.Wanted wanted)
-            implements RowLookup<Topics, List<DeadLetter>> {
+    private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<DeadLetter>> {
         @Override
         public List<DeadLetter> read(Topics rows, Moment now) {
             return wanted.letters(rows);
         }
     }
 
-    private static Step<Topics> deadLetters(
-            Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
+    private static Step<Topics> deadLetters(Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
         String topic = wanted.topic().topic();
         if (kafka.partitions(topic) == 0) {
             return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);

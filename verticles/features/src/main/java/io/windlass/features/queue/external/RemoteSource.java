@@ -46,56 +46,39 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     }
 
     @Override
-    public Step<Topics> collect(
-            Assignment assignment, int log, Handout handout, Function<Answer, Step<Topics>> then) {
+    public Step<Topics> collect(Assignment assignment, int log, Handout handout, Function<Answer, Step<Topics>> then) {
         return cursors(
                 assignment,
                 assignment.lanes().get(log),
-                cursors ->
-                        remote.call(
-                                kafka -> {
-                                    offer(kafka, assignment, cursors, handout);
-                                    return then.apply(Logs.DONE);
-                                },
-                                then));
+                cursors -> remote.call(
+                        kafka -> {
+                            offer(kafka, assignment, cursors, handout);
+                            return then.apply(Logs.DONE);
+                        },
+                        then));
     }
 
     @Override
-    public Step<Topics> await(
-            Assignment assignment, long waitNanos, Function<Boolean, Step<Topics>> then) {
+    public Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Step<Topics>> then) {
         List<NamedPartition> lanes =
                 assignment.lanes().values().stream().flatMap(List::stream).toList();
-        return cursors(
-                assignment,
-                lanes,
-                cursors -> await(cursors, assignment.nowNanos(), waitNanos, then));
+        return cursors(assignment, lanes, cursors -> await(cursors, assignment.nowNanos(), waitNanos, then));
     }
 
     private Step<Topics> await(
-            List<Cursor> cursors,
-            long nowNanos,
-            long waitNanos,
-            Function<Boolean, Step<Topics>> then) {
+            List<Cursor> cursors, long nowNanos, long waitNanos, Function<Boolean, Step<Topics>> then) {
         if (waitNanos <= 0) {
             return then.apply(true);
         }
         Step<Topics> look =
-                remote.call(
-                        kafka ->
-                                reaches(kafka, cursors, nowNanos).isEmpty()
-                                        ? await(
-                                                cursors,
-                                                nowNanos,
-                                                waitNanos - Remote.PAUSE_NANOS,
-                                                then)
-                                        : then.apply(false));
+                remote.call(kafka -> reaches(kafka, cursors, nowNanos).isEmpty()
+                        ? await(cursors, nowNanos, waitNanos - Remote.PAUSE_NANOS, then)
+                        : then.apply(false));
         return remote.pause(() -> look);
     }
 
     private Step<Topics> cursors(
-            Assignment assignment,
-            List<NamedPartition> lanes,
-            Function<List<Cursor>, Step<Topics>> then) {
+            Assignment assignment, List<NamedPartition> lanes, Function<List<Cursor>, Step<Topics>> then) {
         return logs.lookUp(
                 lanes,
                 NamedPartition::topic,
@@ -103,34 +86,22 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
                 found -> then.apply(found.stream().flatMap(Optional::stream).toList()));
     }
 
-    private record FindCursor(Group group, NamedPartition name)
-            implements RowLookup<Topics, Optional<Cursor>> {
+    private record FindCursor(Group group, NamedPartition name) implements RowLookup<Topics, Optional<Cursor>> {
         @Override
         public Optional<Cursor> read(Topics rows, Moment now) {
             return rows.lane(group.id().tenant(), name)
                     .map(lane -> rows.readers.progress(group, lane))
-                    .map(
-                            found ->
-                                    new Cursor(
-                                            name,
-                                            found,
-                                            !rows.readers.progress.contains(found.id())));
+                    .map(found -> new Cursor(name, found, !rows.readers.progress.contains(found.id())));
         }
     }
 
-    private static List<DeliverableRange> reaches(
-            Session kafka, List<Cursor> cursors, long nowNanos) {
+    private static List<DeliverableRange> reaches(Session kafka, List<Cursor> cursors, long nowNanos) {
         Map<NamedPartition, Long> ends =
                 Remote.ends(kafka, cursors.stream().map(Cursor::lane).toList());
         List<DeliverableRange> all = new ArrayList<>();
         for (Cursor cursor : cursors) {
             if (ends.containsKey(cursor.lane)) {
-                all.addAll(
-                        DeliverableRange.of(
-                                cursor.lane.topic(),
-                                cursor.progress,
-                                ends.get(cursor.lane),
-                                nowNanos));
+                all.addAll(DeliverableRange.of(cursor.lane.topic(), cursor.progress, ends.get(cursor.lane), nowNanos));
             }
         }
         // Polls begin with different lanes, so that a busy one does not starve the others.
@@ -139,22 +110,18 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         return all;
     }
 
-    private static void offer(
-            Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
+    private static void offer(Session kafka, Assignment assignment, List<Cursor> cursors, Handout handout) {
         List<DeliverableRange> reaches = reaches(kafka, cursors, assignment.nowNanos());
-        Map<NamedPartition, Long> starts =
-                new HashMap<>(
-                        kafka.offsets(
-                                reaches.stream().map(DeliverableRange::name).toList(),
-                                Broker.EARLIEST));
-        List<NamedPartition> unread =
-                cursors.stream()
-                        .filter(Cursor::isNew)
-                        .map(Cursor::lane)
-                        .filter(starts::containsKey)
-                        .toList();
+        Map<NamedPartition, Long> starts = new HashMap<>(
+                kafka.offsets(reaches.stream().map(DeliverableRange::name).toList(), Broker.EARLIEST));
+        List<NamedPartition> unread = cursors.stream()
+                .filter(Cursor::isNew)
+                .map(Cursor::lane)
+                .filter(starts::containsKey)
+                .toList();
         if (!unread.isEmpty()) {
-            Map<NamedPartition, Long> committed = kafka.committed(assignment.group().id().group());
+            Map<NamedPartition, Long> committed =
+                    kafka.committed(assignment.group().id().group());
             unread.forEach(lane -> starts.merge(lane, committed.getOrDefault(lane, 0L), Math::max));
         }
         reaches.forEach(reach -> handout.skip(reach, starts.get(reach.name())));
@@ -172,7 +139,8 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
         for (long at = reach.from(); found.messages().containsKey(at); at++) {
             consecutive.add(found.messages().get(at));
         }
-        long gapEnd = found.messages().isEmpty() ? found.next() : found.messages().firstKey();
+        long gapEnd =
+                found.messages().isEmpty() ? found.next() : found.messages().firstKey();
         handout.offer(reach, reach.from(), consecutive, gapEnd);
     }
 }

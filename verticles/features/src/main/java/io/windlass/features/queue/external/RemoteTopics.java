@@ -42,105 +42,79 @@ record RemoteTopics(Remote remote, Logs logs) {
         if (fault.isPresent()) {
             return new Plan.Done<>(fault.get());
         }
-        return remote.call(
-                kafka -> {
-                    Optional<ConfiguredTopic> before =
-                            kafka.describe(List.of(change.id().topic())).stream()
-                                    .findFirst()
-                                    .map(
-                                            terms ->
-                                                    topic(
-                                                            change.id(),
-                                                            terms,
-                                                            Topic.Terms.USUAL_DELIVERIES));
-                    return change.over(
-                            before,
-                            Plan.Done::new,
-                            after -> put(kafka, change, after, before.isEmpty()));
-                });
+        return remote.call(kafka -> {
+            Optional<ConfiguredTopic> before = kafka
+                    .describe(List.of(change.id().topic()))
+                    .stream()
+                    .findFirst()
+                    .map(terms -> topic(change.id(), terms, Topic.Terms.USUAL_DELIVERIES));
+            return change.over(before, Plan.Done::new, after -> put(kafka, change, after, before.isEmpty()));
+        });
     }
 
-    private Step<Topics> put(
-            Session kafka, TopicChange change, ConfiguredTopic after, boolean isNew) {
+    private Step<Topics> put(Session kafka, TopicChange change, ConfiguredTopic after, boolean isNew) {
         if (after.config().isPresent()) {
-            return new Plan.Done<>(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            "config",
-                            "with queue.backend=kafka, set config with Kafka's own tools"));
+            return new Plan.Done<>(new Malformed(
+                    FieldType.INVALID_FIELD, "config", "with queue.backend=kafka, set config with Kafka's own tools"));
         }
         String name = change.id().topic();
         Topic.Terms wanted = after.topic().terms();
-        TopicTerms terms =
-                new TopicTerms(
-                        name,
-                        wanted.partitions(),
-                        wanted.retention().millis(),
-                        wanted.retention().retentionBytes());
+        TopicTerms terms = new TopicTerms(
+                name,
+                wanted.partitions(),
+                wanted.retention().millis(),
+                wanted.retention().retentionBytes());
         kafka.put(terms);
         Function<Document, Answer> success = isNew ? Answer::created : Answer::done;
-        Step<Topics> mirror =
-                mirror(
-                        terms,
-                        change.maxDeliveries(),
-                        () -> shown(List.of(terms), found -> success.apply(found.get(0))));
+        Step<Topics> mirror = mirror(
+                terms, change.maxDeliveries(), () -> shown(List.of(terms), found -> success.apply(found.get(0))));
         return isNew ? forget(name, mirror) : mirror;
     }
 
     Step<Topics> show(Topic.Id id) {
-        return remote.call(
-                kafka -> shown(kafka.describe(List.of(id.topic())), RemoteTopics::first));
+        return remote.call(kafka -> shown(kafka.describe(List.of(id.topic())), RemoteTopics::first));
     }
 
     Step<Topics> list(ListTopics wanted) {
-        return remote.call(
-                kafka -> {
-                    List<String> names =
-                            kafka.names().stream()
-                                    .filter(wanted::isAfterCursor)
-                                    .sorted()
-                                    .limit(wanted.limit() + 1L)
-                                    .toList();
-                    return shown(kafka.describe(names), wanted::page);
-                });
+        return remote.call(kafka -> {
+            List<String> names = kafka.names().stream()
+                    .filter(wanted::isAfterCursor)
+                    .sorted()
+                    .limit(wanted.limit() + 1L)
+                    .toList();
+            return shown(kafka.describe(names), wanted::page);
+        });
     }
 
     Step<Topics> remove(Topic.Id id) {
-        return Plan.after(
-                show(id),
-                shown -> {
-                    Step<Topics> done = new Plan.Done<>(shown);
-                    if (!(shown instanceof Answer.Accepted)) {
-                        return done;
-                    }
-                    return remote.call(
-                            kafka -> {
-                                kafka.delete(id.topic());
-                                return forget(id.topic(), done);
-                            });
-                });
+        return Plan.after(show(id), shown -> {
+            Step<Topics> done = new Plan.Done<>(shown);
+            if (!(shown instanceof Answer.Accepted)) {
+                return done;
+            }
+            return remote.call(kafka -> {
+                kafka.delete(id.topic());
+                return forget(id.topic(), done);
+            });
+        });
     }
 
     Step<Topics> partitions(Topic.Id id) {
-        return remote.call(
-                kafka -> {
-                    List<NamedPartition> lanes =
-                            Remote.lanes(id.topic(), kafka.partitions(id.topic()));
-                    if (lanes.isEmpty()) {
-                        return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);
-                    }
-                    Map<NamedPartition, Long> starts = kafka.offsets(lanes, Broker.EARLIEST);
-                    Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
-                    Map<Integer, Long> sizes = kafka.sizes(id.topic());
-                    List<ShowPartitions.Part> parts = new ArrayList<>();
-                    for (NamedPartition lane : lanes) {
-                        long bytes = sizes.getOrDefault(lane.partition(), 0L);
-                        parts.add(
-                                new ShowPartitions.Part(
-                                        lane.partition(), starts.get(lane), ends.get(lane), bytes));
-                    }
-                    return Remote.done(new ShowPartitions.Told(parts));
-                });
+        return remote.call(kafka -> {
+            List<NamedPartition> lanes = Remote.lanes(id.topic(), kafka.partitions(id.topic()));
+            if (lanes.isEmpty()) {
+                return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);
+            }
+            Map<NamedPartition, Long> starts = kafka.offsets(lanes, Broker.EARLIEST);
+            Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
+            Map<Integer, Long> sizes = kafka.sizes(id.topic());
+            List<ShowPartitions.Part> parts = new ArrayList<>();
+            for (NamedPartition lane : lanes) {
+                long bytes = sizes.getOrDefault(lane.partition(), 0L);
+                parts.add(new ShowPartitions.Part(lane.partition(), starts.get(lane), ends.get(lane), bytes));
+            }
+            return Remote.done(new ShowPartitions.Told(parts));
+        });
     }
 
     /** Brings the mirrors of topics up to date: other programs may have changed them in Kafka. */
@@ -148,8 +122,7 @@ record RemoteTopics(Remote remote, Logs logs) {
         return remote.call(kafka -> refresh(names.iterator(), kafka.describe(names), then));
     }
 
-    private Step<Topics> refresh(
-            Iterator<String> names, List<TopicTerms> found, Supplier<Step<Topics>> then) {
+    private Step<Topics> refresh(Iterator<String> names, List<TopicTerms> found, Supplier<Step<Topics>> then) {
         if (!names.hasNext()) {
             return then.get();
         }
@@ -160,24 +133,17 @@ record RemoteTopics(Remote remote, Logs logs) {
             return refresh(names, found, then);
         }
         if (terms.get().partitions() > Topic.PARTITIONS_MAX) {
-            return new Plan.Done<>(
-                    new Malformed(
-                            FieldType.INVALID_FIELD,
-                            "topics",
-                            "groups read topics of up to 1,000 partitions; " + name + " has more"));
+            return new Plan.Done<>(new Malformed(
+                    FieldType.INVALID_FIELD,
+                    "topics",
+                    "groups read topics of up to 1,000 partitions; " + name + " has more"));
         }
         return mirror(terms.get(), Optional.empty(), () -> refresh(names, found, then));
     }
 
     /** Logs nothing if the mirror is current. */
-    private Step<Topics> mirror(
-            TopicTerms terms, Optional<Integer> deliveries, Supplier<Step<Topics>> then) {
-        PutTopic put =
-                new PutTopic(
-                        id(terms.name()),
-                        Optional.of(terms.partitions()),
-                        retention(terms),
-                        deliveries);
+    private Step<Topics> mirror(TopicTerms terms, Optional<Integer> deliveries, Supplier<Step<Topics>> then) {
+        PutTopic put = new PutTopic(id(terms.name()), Optional.of(terms.partitions()), retention(terms), deliveries);
         // A refusal means fewer partitions than before: a broker that is behind tells that.
         return new Plan.Submit<>(
                 logs.of(terms.name()),
@@ -192,8 +158,7 @@ record RemoteTopics(Remote remote, Logs logs) {
                 answer -> answer instanceof Unavailable ? new Plan.Done<>(answer) : then);
     }
 
-    private Step<Topics> shown(
-            List<TopicTerms> found, Function<List<ConfiguredTopic>, Answer> answer) {
+    private Step<Topics> shown(List<TopicTerms> found, Function<List<ConfiguredTopic>, Answer> answer) {
         return logs.lookUp(
                 found,
                 TopicTerms::name,
@@ -201,8 +166,7 @@ record RemoteTopics(Remote remote, Logs logs) {
                 topics -> new Plan.Done<>(answer.apply(topics)));
     }
 
-    private record Describe(Topic.Id id, TopicTerms terms)
-            implements RowLookup<Topics, ConfiguredTopic> {
+    private record Describe(Topic.Id id, TopicTerms terms) implements RowLookup<Topics, ConfiguredTopic> {
         @Override
         public ConfiguredTopic read(Topics rows, Moment now) {
             return topic(id, terms, rows.deliveriesMax(id));
@@ -211,14 +175,11 @@ record RemoteTopics(Remote remote, Logs logs) {
 
     private static ConfiguredTopic topic(Topic.Id id, TopicTerms terms, int deliveries) {
         return ConfiguredTopic.of(
-                new Topic(id, 0, new Topic.Terms(terms.partitions(), retention(terms), deliveries)),
-                TopicConfig.NONE);
+                new Topic(id, 0, new Topic.Terms(terms.partitions(), retention(terms), deliveries)), TopicConfig.NONE);
     }
 
     private static Answer first(List<ConfiguredTopic> found) {
-        return found.isEmpty()
-                ? Answer.rejected(QueueRejection.TOPIC_NOT_FOUND)
-                : Answer.done(found.get(0));
+        return found.isEmpty() ? Answer.rejected(QueueRejection.TOPIC_NOT_FOUND) : Answer.done(found.get(0));
     }
 
     private static Topic.Retention retention(TopicTerms terms) {

@@ -21,8 +21,7 @@ import java.util.List;
  * @param reason the consumer's reason for a nack; may be empty
  */
 @Message(value = 0x0811, format = 2)
-public record Acknowledge(
-        Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
+public record Acknowledge(Group.Id group, List<Receipt> receipts, boolean isDone, long delayNanos, String reason)
         implements FreeingCommand {
     /** A nack may add dead letters. */
     @Override
@@ -36,23 +35,14 @@ public record Acknowledge(
             return Outcome.answered(SharedTable.STALE);
         }
         Group found = state.readers.group(group);
-        List<Receipt> valid =
-                receipts.stream()
-                        .distinct()
-                        .filter(
-                                one ->
-                                        one.progress(state, found)
-                                                .flatMap(
-                                                        known ->
-                                                                known.open(
-                                                                        one.offset(),
-                                                                        one.delivery()))
-                                                .isPresent())
-                        .toList();
+        List<Receipt> valid = receipts.stream()
+                .distinct()
+                .filter(one -> one.progress(state, found)
+                        .flatMap(known -> known.open(one.offset(), one.delivery()))
+                        .isPresent())
+                .toList();
         Acknowledged event = new Acknowledged(this, valid);
-        return valid.isEmpty()
-                ? Outcome.answered(event.answer(state, moment))
-                : Outcome.logged(event);
+        return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 
     /** The same command for other receipts; it is of format 2 if they are. */

@@ -16,8 +16,7 @@ import java.util.List;
  * @param how a command without receipts
  */
 @Message(value = 0x0833, format = 3)
-public record AcknowledgeBound(Acknowledge how, List<BoundReceipt> receipts)
-        implements FreeingCommand {
+public record AcknowledgeBound(Acknowledge how, List<BoundReceipt> receipts) implements FreeingCommand {
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return how.isFreeing(state, hasReserve);

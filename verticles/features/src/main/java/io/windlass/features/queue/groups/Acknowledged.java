@@ -23,9 +23,7 @@ import java.util.Optional;
 @Message(value = 0x0891, format = 2)
 public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements QueueEvent {
     public static final Result RESULT =
-            Result.of(
-                    Result.Member.of("counted", Shapes.whole(0, 1)),
-                    Result.Member.of("expired", Shapes.whole(0, 0)));
+            Result.of(Result.Member.of("counted", Shapes.whole(0, 1)), Result.Member.of("expired", Shapes.whole(0, 0)));
 
     @Override
     public void evolve(Topics state, Moment moment) {
@@ -40,10 +38,9 @@ public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements Qu
             if (isDead) {
                 state.deadLetters.add(before, List.of(one), cause.reason(), moment);
             }
-            Optional<Span> left =
-                    cause.isDone() || isDead
-                            ? Optional.empty()
-                            : Optional.of(one.visibleAt(moment.timeNanos() + cause.delayNanos()));
+            Optional<Span> left = cause.isDone() || isDead
+                    ? Optional.empty()
+                    : Optional.of(one.visibleAt(moment.timeNanos() + cause.delayNanos()));
             readers.progress.put(before.replaced(offset, offset + 1, span, left));
         }
     }
@@ -54,10 +51,9 @@ public record Acknowledged(Acknowledge cause, List<Receipt> valid) implements Qu
     }
 
     static Answer answer(long counted, int receipts) {
-        return Answer.done(
-                out -> {
-                    out.number("counted", counted);
-                    out.number("expired", receipts - counted);
-                });
+        return Answer.done(out -> {
+            out.number("counted", counted);
+            out.number("expired", receipts - counted);
+        });
     }
 }

@@ -15,8 +15,7 @@ import java.util.Optional;
 
 /** Stores the partition assignment that a group's leader has computed. */
 @Message(value = 0x0808, format = 2)
-public record Assign(Group.Id group, String member, int generation, List<Share> shares)
-        implements FreeingCommand {
+public record Assign(Group.Id group, String member, int generation, List<Share> shares) implements FreeingCommand {
     private static final int BYTES_MAX = 60_000;
 
     /** The partitions of a member. */
@@ -24,33 +23,30 @@ public record Assign(Group.Id group, String member, int generation, List<Share> 
 
     @Override
     public int bytes() {
-        return 256 + shares.stream().mapToInt(share -> 256 + share.assignment.size()).sum();
+        return 256
+                + shares.stream()
+                        .mapToInt(share -> 256 + share.assignment.size())
+                        .sum();
     }
 
     /** Without a reserve, only small assignments are stored. */
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
-        return hasReserve
-                || shares.stream()
-                        .allMatch(share -> share.assignment.size() <= GroupMember.SMALL_BYTES);
+        return hasReserve || shares.stream().allMatch(share -> share.assignment.size() <= GroupMember.SMALL_BYTES);
     }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
-        Optional<QueueRejection> refusal =
-                MemberCheck.refusal(state.readers, found, member, generation);
+        Optional<QueueRejection> refusal = MemberCheck.refusal(state.readers, found, member, generation);
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
         if (shares.stream().anyMatch(share -> share.assignment.size() > BYTES_MAX)) {
             return Outcome.refused(QueueRejection.GROUP_FULL);
         }
-        boolean isWanted =
-                found.state().phase() == Group.Phase.SYNCING
-                        && found.state().leader().equals(member);
-        return isWanted
-                ? Outcome.logged(new Assigned(this))
-                : Outcome.answered(Answer.done(out -> {}));
+        boolean isWanted = found.state().phase() == Group.Phase.SYNCING
+                && found.state().leader().equals(member);
+        return isWanted ? Outcome.logged(new Assigned(this)) : Outcome.answered(Answer.done(out -> {}));
     }
 }

@@ -21,13 +21,10 @@ public record Bury(Progress.Id id) implements FreeingCommand {
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        List<Span> dead =
-                state.readers.progress.find(id).stream()
-                        .flatMap(found -> found.spans().stream())
-                        .filter(span -> span.isDead(moment.timeNanos()))
-                        .toList();
-        return dead.isEmpty()
-                ? Outcome.answered(Answer.done(out -> {}))
-                : Outcome.logged(new Buried(this, dead));
+        List<Span> dead = state.readers.progress.find(id).stream()
+                .flatMap(found -> found.spans().stream())
+                .filter(span -> span.isDead(moment.timeNanos()))
+                .toList();
+        return dead.isEmpty() ? Outcome.answered(Answer.done(out -> {})) : Outcome.logged(new Buried(this, dead));
     }
 }

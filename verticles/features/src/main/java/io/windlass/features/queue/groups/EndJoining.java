@@ -18,12 +18,11 @@ public record EndJoining(Group.Id group) implements FreeingCommand {
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
         int next = found.state().generation() + 1;
-        List<String> late =
-                state.readers
-                        .members(found)
-                        .filter(member -> !member.isByHttp() && member.generation() != next)
-                        .map(member -> member.id().member())
-                        .toList();
+        List<String> late = state.readers
+                .members(found)
+                .filter(member -> !member.isByHttp() && member.generation() != next)
+                .map(member -> member.id().member())
+                .toList();
         boolean isOver = found.state().deadlineAtNanos() <= moment.timeNanos();
         return late.isEmpty() || !isOver
                 ? Outcome.answered(Answer.done(out -> {}))

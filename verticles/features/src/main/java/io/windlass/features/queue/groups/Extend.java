@@ -14,34 +14,21 @@ import java.util.List;
 
 /** Lengthens the visibility timeout of messages for which it has not ended. */
 @Message(value = 0x0834, format = 3)
-public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNanos)
-        implements FreeingCommand {
+public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNanos) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         if (Logs.areElsewhere(state, group.tenant(), receipts.stream().map(BoundReceipt::lane))) {
             return Outcome.answered(SharedTable.STALE);
         }
         Group found = state.readers.group(group);
-        List<Receipt> valid =
-                BoundReceipt.current(receipts, state, group.tenant()).stream()
-                        .distinct()
-                        .filter(
-                                one ->
-                                        one.progress(state, found)
-                                                .flatMap(
-                                                        known ->
-                                                                known.open(
-                                                                        one.offset(),
-                                                                        one.delivery()))
-                                                .filter(
-                                                        span ->
-                                                                span.visibleAtNanos()
-                                                                        > moment.timeNanos())
-                                                .isPresent())
-                        .toList();
+        List<Receipt> valid = BoundReceipt.current(receipts, state, group.tenant()).stream()
+                .distinct()
+                .filter(one -> one.progress(state, found)
+                        .flatMap(known -> known.open(one.offset(), one.delivery()))
+                        .filter(span -> span.visibleAtNanos() > moment.timeNanos())
+                        .isPresent())
+                .toList();
         Extended event = new Extended(this, valid);
-        return valid.isEmpty()
-                ? Outcome.answered(event.answer(state, moment))
-                : Outcome.logged(event);
+        return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 }

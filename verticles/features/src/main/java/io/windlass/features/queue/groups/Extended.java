@@ -26,14 +26,9 @@ public record Extended(Extend cause, List<Receipt> valid) implements QueueEvent 
             Progress before = receipt.progress(state, group).orElseThrow();
             long offset = receipt.offset();
             Span span = before.open(offset, receipt.delivery()).orElseThrow();
-            Span later =
-                    span.between(offset, offset + 1)
-                            .visibleAt(
-                                    Math.max(
-                                            span.visibleAtNanos(),
-                                            moment.timeNanos() + cause.visibleNanos()));
-            state.readers.progress.put(
-                    before.replaced(offset, offset + 1, span, Optional.of(later)));
+            Span later = span.between(offset, offset + 1)
+                    .visibleAt(Math.max(span.visibleAtNanos(), moment.timeNanos() + cause.visibleNanos()));
+            state.readers.progress.put(before.replaced(offset, offset + 1, span, Optional.of(later)));
         }
     }
 

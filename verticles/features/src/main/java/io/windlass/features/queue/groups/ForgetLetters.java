@@ -14,19 +14,13 @@ import java.util.List;
 public record ForgetLetters(List<DeadLetter.Id> ids) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        List<DeadLetter.Id> over =
-                ids.stream()
-                        .filter(
-                                id ->
-                                        state.deadLetters
-                                                .all
-                                                .find(id)
-                                                .filter(
-                                                        one ->
-                                                                one.endsAtNanos()
-                                                                        <= moment.timeNanos())
-                                                .isPresent())
-                        .toList();
+        List<DeadLetter.Id> over = ids.stream()
+                .filter(id -> state.deadLetters
+                        .all
+                        .find(id)
+                        .filter(one -> one.endsAtNanos() <= moment.timeNanos())
+                        .isPresent())
+                .toList();
         return over.isEmpty()
                 ? Outcome.answered(Answer.done(out -> {}))
                 : Outcome.logged(new LettersForgotten(this, over));

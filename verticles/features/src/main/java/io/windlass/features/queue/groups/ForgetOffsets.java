@@ -13,19 +13,15 @@ import java.util.List;
 
 /** Deletes the committed offsets of a group in some partitions. */
 @Message(value = 0x0832, format = 3)
-public record ForgetOffsets(Group.Id group, List<Broker.NamedPartition> lanes)
-        implements FreeingCommand {
+public record ForgetOffsets(Group.Id group, List<Broker.NamedPartition> lanes) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        List<Progress.Id> known =
-                lanes.stream()
-                        .distinct()
-                        .flatMap(lane -> state.lane(group.tenant(), lane).stream())
-                        .map(lane -> Progress.Id.of(group, lane.id()))
-                        .filter(state.readers.progress::contains)
-                        .toList();
-        return known.isEmpty()
-                ? Outcome.answered(Logs.DONE)
-                : Outcome.logged(new OffsetsForgotten(this, known));
+        List<Progress.Id> known = lanes.stream()
+                .distinct()
+                .flatMap(lane -> state.lane(group.tenant(), lane).stream())
+                .map(lane -> Progress.Id.of(group, lane.id()))
+                .filter(state.readers.progress::contains)
+                .toList();
+        return known.isEmpty() ? Outcome.answered(Logs.DONE) : Outcome.logged(new OffsetsForgotten(this, known));
     }
 }

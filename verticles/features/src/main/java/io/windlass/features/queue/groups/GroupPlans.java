@@ -31,8 +31,7 @@ public final class GroupPlans {
     /** An offset as the log of its partition sees it. */
     private record Checked(SetOffsets.Offset offset, Optional<QueueRejection> refusal) {}
 
-    private record Check(int tenant, SetOffsets.Offset offset)
-            implements RowLookup<Topics, Checked> {
+    private record Check(int tenant, SetOffsets.Offset offset) implements RowLookup<Topics, Checked> {
         @Override
         public Checked read(Topics rows, Moment now) {
             return new Checked(
@@ -44,8 +43,7 @@ public final class GroupPlans {
     }
 
     /** Reads the committed offsets of a group in the partitions of one log. */
-    public record AllCommitted(Group.Id group)
-            implements RowLookup<Topics, List<ReaderGroups.Committed>> {
+    public record AllCommitted(Group.Id group) implements RowLookup<Topics, List<ReaderGroups.Committed>> {
         @Override
         public List<ReaderGroups.Committed> read(Topics rows, Moment now) {
             return rows.readers.committed(group);
@@ -71,15 +69,12 @@ public final class GroupPlans {
                                     .toList(),
                             BoundReceipt::lane)
                     .forEach((log, part) -> commands.put(log, command.apply(part)));
-            return Logs.submit(
-                    commands,
-                    answers -> {
-                        long counted =
-                                answers.stream()
-                                        .mapToLong(one -> AnswerNumbers.of(one, "counted"))
-                                        .sum();
-                        return new Plan.Done<>(Acknowledged.answer(counted, receipts.size()));
-                    });
+            return Logs.submit(commands, answers -> {
+                long counted = answers.stream()
+                        .mapToLong(one -> AnswerNumbers.of(one, "counted"))
+                        .sum();
+                return new Plan.Done<>(Acknowledged.answer(counted, receipts.size()));
+            });
         };
     }
 
@@ -88,16 +83,13 @@ public final class GroupPlans {
             SetOffsets all, SpreadTopics spread, Consumer<List<ReaderGroups.Refusal>> refusals) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
-            return check(
-                    logs,
-                    all.offsets(),
-                    checked -> {
-                        refusals.accept(refusals(checked));
-                        return commit(
-                                logs,
-                                all,
-                                checked.stream().filter(one -> one.refusal.isEmpty()).toList());
-                    });
+            return check(logs, all.offsets(), checked -> {
+                refusals.accept(refusals(checked));
+                return commit(
+                        logs,
+                        all,
+                        checked.stream().filter(one -> one.refusal.isEmpty()).toList());
+            });
         };
     }
 
@@ -116,9 +108,7 @@ public final class GroupPlans {
                     refusals.accept(refusals(checked));
                     Map<Integer, QueueCommand> commands = new TreeMap<>();
                     logs.split(lanes, lane -> lane)
-                            .forEach(
-                                    (log, part) ->
-                                            commands.put(log, new ForgetOffsets(group, part)));
+                            .forEach((log, part) -> commands.put(log, new ForgetOffsets(group, part)));
                     return Logs.submit(commands, answers -> new Plan.Done<>(Logs.DONE));
                 });
     }
@@ -126,21 +116,13 @@ public final class GroupPlans {
     private static List<ReaderGroups.Refusal> refusals(List<Checked> checked) {
         return checked.stream()
                 .flatMap(
-                        one ->
-                                one.refusal.stream()
-                                        .map(
-                                                why ->
-                                                        new ReaderGroups.Refusal(
-                                                                one.offset.lane(), why.code())))
+                        one -> one.refusal.stream().map(why -> new ReaderGroups.Refusal(one.offset.lane(), why.code())))
                 .toList();
     }
 
     private static Plan.Step<Topics> check(
-            Logs logs,
-            List<SetOffsets.Offset> offsets,
-            Function<List<Checked>, Plan.Step<Topics>> then) {
-        return logs.lookUpLanes(
-                offsets, SetOffsets.Offset::lane, offset -> new Check(logs.tenant(), offset), then);
+            Logs logs, List<SetOffsets.Offset> offsets, Function<List<Checked>, Plan.Step<Topics>> then) {
+        return logs.lookUpLanes(offsets, SetOffsets.Offset::lane, offset -> new Check(logs.tenant(), offset), then);
     }
 
     /** Checks all offsets, so that a wrong one changes nothing, and then sets them. */
@@ -165,14 +147,9 @@ public final class GroupPlans {
         List<SetOffsets.Offset> local = parts.getOrDefault(coordinator, List.of());
         Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
         commands.put(coordinator, new SetOffsets(group, all.member(), all.generation(), local));
-        parts.forEach(
-                (log, part) ->
-                        commands.putIfAbsent(
-                                log, new SetOffsets(group, "", SetOffsets.ACCEPTED, part)));
+        parts.forEach((log, part) -> commands.putIfAbsent(log, new SetOffsets(group, "", SetOffsets.ACCEPTED, part)));
         List<Document> told = offsets.stream().map(GroupPlans::document).toList();
-        return Logs.submit(
-                commands,
-                answers -> new Plan.Done<>(Answer.done(out -> out.list("offsets", told))));
+        return Logs.submit(commands, answers -> new Plan.Done<>(Answer.done(out -> out.list("offsets", told))));
     }
 
     private static Document document(SetOffsets.Offset offset) {
@@ -190,8 +167,7 @@ public final class GroupPlans {
     public static Plan<Topics> remove(Group.Id group) {
         return count -> {
             Logs logs = new Logs(group.tenant(), count);
-            return logs.readAll(
-                    new FindRemoval(group), removals -> remove(logs.of(group.group()), removals));
+            return logs.readAll(new FindRemoval(group), removals -> remove(logs.of(group.group()), removals));
         };
     }
 
@@ -212,11 +188,9 @@ public final class GroupPlans {
             return rows.readers
                     .groups
                     .find(id)
-                    .map(
-                            group ->
-                                    rows.readers.progressOf(group).stream()
-                                            .map(Progress::id)
-                                            .toList())
+                    .map(group -> rows.readers.progressOf(group).stream()
+                            .map(Progress::id)
+                            .toList())
                     .map(progress -> new RemoveGroup(id, progress, false));
         }
     }

@@ -58,12 +58,13 @@ public record Join(
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         Group found = state.readers.group(group);
-        int free =
-                state.readers.member(found, member).map(known -> size(known.protocols())).orElse(0);
-        boolean hasPlace =
-                free > 0 || (state.readers.groups.contains(group) && found.members().isEmpty());
-        return hasReserve
-                || (hasPlace && size(protocols) <= Math.max(free, GroupMember.SMALL_BYTES));
+        int free = state.readers
+                .member(found, member)
+                .map(known -> size(known.protocols()))
+                .orElse(0);
+        boolean hasPlace = free > 0
+                || (state.readers.groups.contains(group) && found.members().isEmpty());
+        return hasReserve || (hasPlace && size(protocols) <= Math.max(free, GroupMember.SMALL_BYTES));
     }
 
     @Override
@@ -78,14 +79,10 @@ public record Join(
                 || (before.isEmpty() && twin.isEmpty() && found.members().size() >= MEMBERS_MAX)) {
             return Outcome.refused(QueueRejection.GROUP_FULL);
         }
-        List<GroupMember> others =
-                state.readers
-                        .members(found)
-                        .filter(
-                                one ->
-                                        !one.id().member().equals(member)
-                                                && !twin.equals(Optional.of(one)))
-                        .toList();
+        List<GroupMember> others = state.readers
+                .members(found)
+                .filter(one -> !one.id().member().equals(member) && !twin.equals(Optional.of(one)))
+                .toList();
         if (!fits(found, others)) {
             return Outcome.refused(QueueRejection.PROTOCOL_DIFFERS);
         }
@@ -104,16 +101,13 @@ public record Join(
     private Outcome<Topics> succeed(Group found, GroupMember twin) {
         String old = twin.id().member();
         String protocol = found.state().protocol();
-        boolean isAlike =
-                found.state().phase() == Group.Phase.STABLE
-                        && found.state().type().equals(sharing)
-                        && names(protocols).equals(names(twin.protocols()))
-                        && Assignment.topics(made(found, 0, 0).metadata(protocol))
-                                .equals(Assignment.topics(twin.metadata(protocol)));
+        boolean isAlike = found.state().phase() == Group.Phase.STABLE
+                && found.state().type().equals(sharing)
+                && names(protocols).equals(names(twin.protocols()))
+                && Assignment.topics(made(found, 0, 0).metadata(protocol))
+                        .equals(Assignment.topics(twin.metadata(protocol)));
         List<Event<Topics>> rebalance =
-                List.of(
-                        new Left(new Leave(group, List.of(old), false), List.of(old)),
-                        new Joined(this));
+                List.of(new Left(new Leave(group, List.of(old), false), List.of(old)), new Joined(this));
         return isAlike
                 ? new Outcome.Logged<>(List.of(new MemberReplaced(this, old)), rebalance)
                 : new Outcome.Logged<>(rebalance);
@@ -152,7 +146,8 @@ public record Join(
         return isByHttp()
                 || others.isEmpty()
                 || (found.state().type().equals(sharing)
-                        && Protocols.common(Stream.concat(Stream.of(own), others.stream()).toList())
+                        && Protocols.common(Stream.concat(Stream.of(own), others.stream())
+                                        .toList())
                                 .isPresent());
     }
 

@@ -17,20 +17,17 @@ public record Joined(Join cause) implements QueueEvent {
         Group group = state.readers.group(cause.group());
         Optional<GroupMember> before = state.readers.member(group, cause.member());
         GroupMember made = cause.made(group, group.state().generation() + 1, moment.timeNanos());
-        Group typed =
-                cause.isByHttp()
-                        ? group
-                        : group.with(
-                                new Group.State(
-                                        group.state().generation(),
-                                        group.state().phase(),
-                                        cause.sharing(),
-                                        group.state().protocol(),
-                                        group.state().leader(),
-                                        group.state().deadlineAtNanos(),
-                                        group.state().topicChanges()));
-        state.readers.join(
-                typed, before.map(one -> made.with(one.assignment())).orElse(made), moment);
+        Group typed = cause.isByHttp()
+                ? group
+                : group.with(new Group.State(
+                        group.state().generation(),
+                        group.state().phase(),
+                        cause.sharing(),
+                        group.state().protocol(),
+                        group.state().leader(),
+                        group.state().deadlineAtNanos(),
+                        group.state().topicChanges()));
+        state.readers.join(typed, before.map(one -> made.with(one.assignment())).orElse(made), moment);
     }
 
     @Override

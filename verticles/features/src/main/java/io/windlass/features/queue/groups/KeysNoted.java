@@ -23,9 +23,8 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
             if (!cause.isCoordinator()) {
                 readers.retain(cause.group(), window.lane(), moment);
             }
-            Progress progress =
-                    readers.progress(
-                            readers.group(cause.group()), state.lane(window.lane()).orElseThrow());
+            Progress progress = readers.progress(
+                    readers.group(cause.group()), state.lane(window.lane()).orElseThrow());
             List<OpenKeys.Keyed> messages = window.messages();
             int first = 0;
             for (int i = 0; i < messages.size(); i++) {

@@ -12,19 +12,15 @@ import java.util.List;
 
 /** Removes members from a group, on request or after a session timeout. */
 @Message(value = 0x080A, format = 2)
-public record Leave(Group.Id group, List<String> members, boolean isForSilence)
-        implements FreeingCommand {
+public record Leave(Group.Id group, List<String> members, boolean isForSilence) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
-        List<String> gone =
-                members.stream()
-                        .distinct()
-                        .filter(id -> isGone(state.readers, found, id, moment))
-                        .toList();
-        return gone.isEmpty()
-                ? Outcome.refused(QueueRejection.MEMBER_UNKNOWN)
-                : Outcome.logged(new Left(this, gone));
+        List<String> gone = members.stream()
+                .distinct()
+                .filter(id -> isGone(state.readers, found, id, moment))
+                .toList();
+        return gone.isEmpty() ? Outcome.refused(QueueRejection.MEMBER_UNKNOWN) : Outcome.logged(new Left(this, gone));
     }
 
     private boolean isGone(ConsumerGroups readers, Group found, String id, Moment moment) {

@@ -15,22 +15,19 @@ final class MemberCheck {
      *
      * @param member the member id; empty for a commit from outside the group
      */
-    static Optional<QueueRejection> commitRefusal(
-            ConsumerGroups readers, Group group, String member, int generation) {
+    static Optional<QueueRejection> commitRefusal(ConsumerGroups readers, Group group, String member, int generation) {
         if (member.isEmpty()) {
             boolean isShared = readers.members(group).anyMatch(one -> !one.isByHttp());
             return isShared ? Optional.of(QueueRejection.GROUP_HAS_MEMBERS) : Optional.empty();
         }
-        boolean isLast =
-                group.state().phase() == Group.Phase.JOINING
-                        && readers.member(group, member).isPresent()
-                        && generation == group.state().generation();
+        boolean isLast = group.state().phase() == Group.Phase.JOINING
+                && readers.member(group, member).isPresent()
+                && generation == group.state().generation();
         return isLast ? Optional.empty() : refusal(readers, group, member, generation);
     }
 
     /** The reason why a member may not act for a generation. */
-    static Optional<QueueRejection> refusal(
-            ConsumerGroups readers, Group group, String member, int generation) {
+    static Optional<QueueRejection> refusal(ConsumerGroups readers, Group group, String member, int generation) {
         if (readers.member(group, member).isEmpty()) {
             return Optional.of(readers.stranger(group, member));
         }

@@ -19,41 +19,29 @@ import java.util.List;
  * @param isCoordinator whether this log has the members of the group
  */
 @Message(value = 0x0835, format = 3)
-public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windows)
-        implements FreeingCommand {
+public record NoteKeys(Group.Id group, boolean isCoordinator, List<Window> windows) implements FreeingCommand {
     /** The offsets {@code [from, to)} of a lane. Those without a message count as done. */
-    public record Window(
-            TopicPartition.Id lane, long from, long to, List<OpenKeys.Keyed> messages) {}
+    public record Window(TopicPartition.Id lane, long from, long to, List<OpenKeys.Keyed> messages) {}
 
     /** Without a reserve, a group goes on only in the partitions that it has read before. */
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return hasReserve
-                || windows.stream()
-                        .allMatch(
-                                one ->
-                                        state.readers.openKeys.contains(
-                                                Progress.Id.of(group, one.lane)));
+                || windows.stream().allMatch(one -> state.readers.openKeys.contains(Progress.Id.of(group, one.lane)));
     }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        boolean isNext =
-                (!isCoordinator || state.readers.groups.contains(group))
-                        && windows.stream().allMatch(one -> isNext(state, one));
-        return isNext
-                ? Outcome.logged(new KeysNoted(this))
-                : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
+        boolean isNext = (!isCoordinator || state.readers.groups.contains(group))
+                && windows.stream().allMatch(one -> isNext(state, one));
+        return isNext ? Outcome.logged(new KeysNoted(this)) : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
     }
 
     private boolean isNext(Topics state, Window window) {
         return state.lane(window.lane)
                 .filter(lane -> !lane.keeping().isDeleted())
                 .map(lane -> state.readers.progress(state.readers.group(group), lane))
-                .filter(
-                        progress ->
-                                progress.next() == window.from
-                                        && progress.room() >= window.messages.size())
+                .filter(progress -> progress.next() == window.from && progress.room() >= window.messages.size())
                 .isPresent();
     }
 }

@@ -11,8 +11,7 @@ import java.util.List;
 
 /** A group is new to some partitions again. */
 @Message(value = 0x08B2, format = 3)
-public record OffsetsForgotten(ForgetOffsets cause, List<Progress.Id> progress)
-        implements QueueEvent {
+public record OffsetsForgotten(ForgetOffsets cause, List<Progress.Id> progress) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         progress.forEach(state.readers::forget);

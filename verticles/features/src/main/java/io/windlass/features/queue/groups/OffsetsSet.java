@@ -17,15 +17,12 @@ import java.util.List;
 @Message(value = 0x088C, format = 2)
 public record OffsetsSet(SetOffsets cause, List<Progress> progress) implements QueueEvent {
     /** The answer to clients of HTTP. */
-    public static final Result RESULT =
-            Result.of(
-                    Result.Member.of(
-                            "offsets",
-                            Shapes.list(
-                                    Result.of(
-                                            Result.Member.of("topic", Shapes.text("orders")),
-                                            Result.Member.of("partition", Shapes.whole(0, 2)),
-                                            Result.Member.of("offset", Shapes.whole(0, 17))))));
+    public static final Result RESULT = Result.of(Result.Member.of(
+            "offsets",
+            Shapes.list(Result.of(
+                    Result.Member.of("topic", Shapes.text("orders")),
+                    Result.Member.of("partition", Shapes.whole(0, 2)),
+                    Result.Member.of("offset", Shapes.whole(0, 17))))));
 
     @Override
     public void evolve(Topics state, Moment moment) {

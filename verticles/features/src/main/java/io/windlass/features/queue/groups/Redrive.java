@@ -19,27 +19,22 @@ import java.util.Map;
  * @param letters the dead letters found when the request was read
  */
 @Message(value = 0x0813, format = 2)
-public record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters)
-        implements FreeingCommand {
+public record Redrive(Topic.Id topic, String reason, List<DeadLetter.Id> letters) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Map<Progress.Id, Integer> room = new HashMap<>();
-        List<DeadLetter.Id> back =
-                letters.stream()
-                        .filter(state.deadLetters.all::contains)
-                        .filter(id -> isTaken(state, id.progress(), room))
-                        .toList();
+        List<DeadLetter.Id> back = letters.stream()
+                .filter(state.deadLetters.all::contains)
+                .filter(id -> isTaken(state, id.progress(), room))
+                .toList();
         Redriven event = new Redriven(this, back);
-        return back.isEmpty()
-                ? Outcome.answered(event.answer(state, moment))
-                : Outcome.logged(event);
+        return back.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 
     /** Reserves capacity for one open message; returns false if the group is gone or full. */
     private static boolean isTaken(Topics state, Progress.Id id, Map<Progress.Id, Integer> room) {
-        int left =
-                room.computeIfAbsent(
-                        id, one -> state.readers.progress.find(one).map(Progress::room).orElse(0));
+        int left = room.computeIfAbsent(
+                id, one -> state.readers.progress.find(one).map(Progress::room).orElse(0));
         room.put(id, left - 1);
         return left > 0;
     }

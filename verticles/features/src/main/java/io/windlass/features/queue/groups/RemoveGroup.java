@@ -20,8 +20,7 @@ import java.util.Optional;
  * @param isForSilence whether the node is expiring an idle group
  */
 @Message(value = 0x080D, format = 2)
-public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence)
-        implements FreeingCommand {
+public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean isForSilence) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Group> found = state.readers.groups.find(group);

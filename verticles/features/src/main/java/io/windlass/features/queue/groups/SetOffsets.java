@@ -51,9 +51,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
          */
         public static Offset of(ReaderGroups.Committed one) {
             long offset =
-                    one.offset() < 0
-                            ? Math.max(one.offset(), Long.MIN_VALUE - EARLIEST) + EARLIEST
-                            : one.offset();
+                    one.offset() < 0 ? Math.max(one.offset(), Long.MIN_VALUE - EARLIEST) + EARLIEST : one.offset();
             return new Offset(one.lane().topic(), one.lane().partition(), offset, one.note());
         }
 
@@ -109,8 +107,7 @@ public record SetOffsets(Group.Id group, String member, int generation, List<Off
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
-        Optional<QueueRejection> refusal =
-                MemberCheck.commitRefusal(state.readers, found, member, generation);
+        Optional<QueueRejection> refusal = MemberCheck.commitRefusal(state.readers, found, member, generation);
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }

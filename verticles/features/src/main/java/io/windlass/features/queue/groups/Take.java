@@ -25,29 +25,22 @@ import java.util.Optional;
  *     at once
  */
 @Message(value = 0x0810, format = 2)
-public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos)
-        implements FreeingCommand {
+public record Take(Group.Id group, String member, List<Portion> portions, long visibleNanos) implements FreeingCommand {
 
     /** Without a reserve, a group goes on only in the partitions that it has read before. */
     @Override
     public boolean isFreeing(Topics state, boolean hasReserve) {
         return hasReserve
                 || portions.stream()
-                        .allMatch(
-                                one ->
-                                        state.readers.progress.contains(
-                                                Progress.Id.of(group, one.lane())));
+                        .allMatch(one -> state.readers.progress.contains(Progress.Id.of(group, one.lane())));
     }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Group found = state.readers.group(group);
-        boolean isFree =
-                (member.isEmpty() || isAssigned(state, found))
-                        && portions.stream().allMatch(one -> isOpen(state, found, one));
-        return isFree
-                ? Outcome.logged(new Taken(this))
-                : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
+        boolean isFree = (member.isEmpty() || isAssigned(state, found))
+                && portions.stream().allMatch(one -> isOpen(state, found, one));
+        return isFree ? Outcome.logged(new Taken(this)) : Outcome.refused(QueueRejection.TAKEN_MEANWHILE);
     }
 
     private boolean isAssigned(Topics state, Group found) {
@@ -55,8 +48,7 @@ public record Take(Group.Id group, String member, List<Portion> portions, long v
         if (known.filter(one -> Sharing.of(one) != Sharing.PARTITIONS).isPresent()) {
             return true;
         }
-        Assignment own =
-                known.map(one -> Assignment.assigned(one.assignment())).orElse(Assignment.NONE);
+        Assignment own = known.map(one -> Assignment.assigned(one.assignment())).orElse(Assignment.NONE);
         return found.state().phase() == Group.Phase.STABLE
                 && portions.stream()
                         .allMatch(one -> own.contains(one.topic(), one.lane().partition()));

@@ -26,21 +26,16 @@ public record Taken(Take cause) implements QueueEvent {
                 state.readers.retain(cause.group(), lane.id(), moment);
             }
             Progress before = state.readers.progress(group, lane);
-            Span old =
-                    portion.isNew()
-                            ? Span.of(portion.from(), portion.to(), false)
-                            : before.open(portion.from(), portion.deliveries()).orElseThrow();
-            int deliveriesMax =
-                    state.deliveriesMax(new Topic.Id(group.id().tenant(), portion.topic()));
+            Span old = portion.isNew()
+                    ? Span.of(portion.from(), portion.to(), false)
+                    : before.open(portion.from(), portion.deliveries()).orElseThrow();
+            int deliveriesMax = state.deliveriesMax(new Topic.Id(group.id().tenant(), portion.topic()));
             long visibleAt = moment.timeNanos() + cause.visibleNanos();
-            Optional<Span> span =
-                    Optional.of(old.between(portion.from(), portion.to()))
-                            .map(one -> one.delivered(visibleAt, deliveriesMax))
-                            .filter(one -> cause.visibleNanos() > 0);
+            Optional<Span> span = Optional.of(old.between(portion.from(), portion.to()))
+                    .map(one -> one.delivered(visibleAt, deliveriesMax))
+                    .filter(one -> cause.visibleNanos() > 0);
             state.readers.progress.put(
-                    portion.isNew()
-                            ? before.given(portion.to(), span)
-                            : before.again(portion, span));
+                    portion.isNew() ? before.given(portion.to(), span) : before.again(portion, span));
         }
     }
 

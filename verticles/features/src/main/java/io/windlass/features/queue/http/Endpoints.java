@@ -30,28 +30,16 @@ final class Endpoints {
                 form,
                 new Verb.Ask<>(
                         RecordEndpoint.result(answer),
-                        request ->
-                                Read.good(
-                                        gathering.apply(
-                                                form.read(request),
-                                                SpreadTopics.of(request::shared)))));
+                        request -> Read.good(gathering.apply(form.read(request), SpreadTopics.of(request::shared)))));
     }
 
     /** An endpoint that runs a plan. */
     static <R> Endpoint<Topics> runs(
-            RecordEndpoint head,
-            Class<R> type,
-            Result result,
-            BiFunction<R, Request, Plan<Topics>> plan) {
-        return head.runs(
-                type,
-                result,
-                Answer.Success.DONE,
-                (form, request) -> Read.good(plan.apply(form, request)));
+            RecordEndpoint head, Class<R> type, Result result, BiFunction<R, Request, Plan<Topics>> plan) {
+        return head.runs(type, result, Answer.Success.DONE, (form, request) -> Read.good(plan.apply(form, request)));
     }
 
-    private static Endpoint<Topics> of(
-            RecordEndpoint head, RecordRequest<?> form, Verb<Topics> verb) {
+    private static Endpoint<Topics> of(RecordEndpoint head, RecordRequest<?> form, Verb<Topics> verb) {
         return new Endpoint<>(
                 head.number(),
                 head.method(),

@@ -48,10 +48,7 @@ public final class GroupEndpoints {
 
     /** The receipts of a request. */
     @Retention(RetentionPolicy.RUNTIME)
-    @Property(
-            value = "Receipts of messages.",
-            example = "[\"orders-0-0-1\"]",
-            type = ReceiptsType.class)
+    @Property(value = "Receipts of messages.", example = "[\"orders-0-0-1\"]", type = ReceiptsType.class)
     @interface Receipts {}
 
     /** A request about delivered messages. */
@@ -72,13 +69,14 @@ public final class GroupEndpoints {
     public record ExtendRequest(
             Group.Id group,
             @Receipts List<String> receipts,
+
             @Property(
-                            value = "The visibility timeout in seconds, from now.",
-                            example = "30",
-                            min = 1,
-                            max = 43_200,
-                            defaultValue = "30")
-                    int visibleSeconds)
+                    value = "The visibility timeout in seconds, from now.",
+                    example = "30",
+                    min = 1,
+                    max = 43_200,
+                    defaultValue = "30")
+            int visibleSeconds)
             implements Settlement {
         @Override
         public QueueCommand command(List<BoundReceipt> part) {
@@ -88,19 +86,20 @@ public final class GroupEndpoints {
 
     /** A request to remove a member. */
     public record LeaveRequest(
-            Group.Id group, @Property(value = "The member id.", example = "m1") String member) {
+            Group.Id group,
+
+            @Property(value = "The member id.", example = "m1")
+            String member) {
         public Plan.Step<Topics> run(int logs) {
             return new Plan.Submit<>(
                     new Logs(group.tenant(), logs).of(group.group()),
                     new Leave(group, List.of(member), false),
-                    Plan.ifAccepted(
-                            () -> new Plan.Done<>(Answer.done(out -> out.text("member", member)))));
+                    Plan.ifAccepted(() -> new Plan.Done<>(Answer.done(out -> out.text("member", member)))));
         }
     }
 
     /** A request to acknowledge messages. */
-    public record AckRequest(Group.Id group, @Receipts List<String> receipts)
-            implements Settlement {
+    public record AckRequest(Group.Id group, @Receipts List<String> receipts) implements Settlement {
         @Override
         public QueueCommand command(List<BoundReceipt> part) {
             return new Acknowledge(group, List.of(), true, 0, "").of(part);
@@ -111,26 +110,23 @@ public final class GroupEndpoints {
     public record NackRequest(
             Group.Id group,
             @Receipts List<String> receipts,
+
             @Property(
-                            value = "The seconds until they are redelivered.",
-                            example = "5",
-                            max = 43_200,
-                            defaultValue = "0")
-                    int delaySeconds,
+                    value = "The seconds until they are redelivered.",
+                    example = "5",
+                    max = 43_200,
+                    defaultValue = "0")
+            int delaySeconds,
+
             @Property(
-                            value = "The reason, which a dead letter keeps.",
-                            example = "the printer has no paper",
-                            max = REASON_CHARS_MAX)
-                    Optional<String> reason)
+                    value = "The reason, which a dead letter keeps.",
+                    example = "the printer has no paper",
+                    max = REASON_CHARS_MAX)
+            Optional<String> reason)
             implements Settlement {
         @Override
         public QueueCommand command(List<BoundReceipt> part) {
-            return new Acknowledge(
-                            group,
-                            List.of(),
-                            false,
-                            delaySeconds * NANOS_PER_SECOND,
-                            reason.orElse(""))
+            return new Acknowledge(group, List.of(), false, delaySeconds * NANOS_PER_SECOND, reason.orElse(""))
                     .of(part);
         }
     }
@@ -138,22 +134,25 @@ public final class GroupEndpoints {
     /** A request to set a group's offsets. */
     public record OffsetsRequest(
             Group.Id group,
-            @Property(value = "One for each partition.", max = 1_000) List<Wanted> offsets) {
+
+            @Property(value = "One for each partition.", max = 1_000)
+            List<Wanted> offsets) {
         public SetOffsets command() {
-            return SetOffsets.byOutsider(group, offsets.stream().map(Wanted::parsed).toList());
+            return SetOffsets.byOutsider(
+                    group, offsets.stream().map(Wanted::parsed).toList());
         }
     }
 
     /** An offset in a partition. */
     record Wanted(
-            @Property(value = "The topic.", example = "orders") String topic,
+            @Property(value = "The topic.", example = "orders")
+            String topic,
+
             @Property(value = "The partition.", example = "0", max = Topic.PARTITIONS_MAX - 1)
-                    int partition,
-            @Property(
-                            value = "A number, earliest or latest.",
-                            example = "17",
-                            type = OffsetType.class)
-                    String offset)
+            int partition,
+
+            @Property(value = "A number, earliest or latest.", example = "17", type = OffsetType.class)
+            String offset)
             implements NameHolder {
         @Override
         public List<String> names() {
@@ -169,23 +168,15 @@ public final class GroupEndpoints {
         PollSource source = new LogSource(unpacker);
         return List.of(
                 Endpoints.runs(
-                        post(
-                                807,
-                                "/poll",
-                                "Polls the next messages for a member of a consumer group"),
+                        post(807, "/poll", "Polls the next messages for a member of a consumer group"),
                         PollRequest.class,
                         RecordEndpoint.result(Polled.class),
                         (read, request) -> Poll.plan(read, source, spread(request), request)),
                 settles(post(808, "/ack", "Acknowledges messages"), AckRequest.class),
                 settles(
-                        post(
-                                809,
-                                "/nack",
-                                "Negatively acknowledges messages, so that they are redelivered"),
+                        post(809, "/nack", "Negatively acknowledges messages, so that they are redelivered"),
                         NackRequest.class),
-                settles(
-                        post(831, "/extend", "Restarts the visibility timeout of messages"),
-                        ExtendRequest.class),
+                settles(post(831, "/extend", "Restarts the visibility timeout of messages"), ExtendRequest.class),
                 Endpoints.runs(
                         post(832, "/leave", "Removes a member from a consumer group"),
                         LeaveRequest.class,
@@ -200,24 +191,16 @@ public final class GroupEndpoints {
                                 post(810, "/offsets", "Resets the offsets of a consumer group"),
                                 OffsetsRequest.class,
                                 OffsetsSet.RESULT,
-                                (read, request) ->
-                                        GroupPlans.commit(read.command(), spread(request)))
+                                (read, request) -> GroupPlans.commit(read.command(), spread(request)))
                         .withBody(OFFSETS_BYTES_MAX),
                 Endpoints.gathers(
-                        RecordEndpoint.get(
-                                811,
-                                GROUP,
-                                READ,
-                                "Describes a consumer group with its offsets and lag"),
+                        RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag"),
                         Group.Id.class,
                         GroupState.class,
                         (id, spread) -> new ShowGroup(id)),
                 Endpoints.runs(
                         RecordEndpoint.delete(
-                                816,
-                                GROUP,
-                                OPERATE,
-                                "Deletes a consumer group without members, with its offsets"),
+                                816, GROUP, OPERATE, "Deletes a consumer group without members, with its offsets"),
                         Group.Id.class,
                         Result.of(Result.Member.of("group", Shapes.text("shipping"))),
                         (id, request) -> GroupPlans.remove(id)));
@@ -232,7 +215,6 @@ public final class GroupEndpoints {
     }
 
     private static Endpoint<Topics> settles(RecordEndpoint head, Class<? extends Settlement> type) {
-        return Endpoints.runs(
-                head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread(request)));
+        return Endpoints.runs(head, type, Acknowledged.RESULT, (read, request) -> read.plan(spread(request)));
     }
 }

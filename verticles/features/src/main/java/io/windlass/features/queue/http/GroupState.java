@@ -17,38 +17,35 @@ public record GroupState(
     /** A member. */
     record Reader(
             @Property(value = "Its id.", example = "m1") String member,
+
             @Property(value = "The member id that the consumer chose.", example = "m1")
-                    String client) {}
+            String client) {}
 
     /** A partition and how far it was read. */
     public record Share(
-            @Property(value = "The topic.", example = "orders") String topic,
-            @Property(value = "The partition.", example = "2") int partition,
-            @Property(
-                            value = "The committed offset: the first one that is not acknowledged.",
-                            example = "17")
-                    long committed,
+            @Property(value = "The topic.", example = "orders")
+            String topic,
+
+            @Property(value = "The partition.", example = "2")
+            int partition,
+
+            @Property(value = "The committed offset: the first one that is not acknowledged.", example = "17")
+            long committed,
+
             @Property(value = "The end offset, which the next new message gets.", example = "18")
-                    long end,
-            @Property(
-                            value = "The consumer lag: the number of unacknowledged messages.",
-                            example = "1")
-                    long lag,
+            long end,
+
+            @Property(value = "The consumer lag: the number of unacknowledged messages.", example = "1")
+            long lag,
+
             @Property(value = "The assigned member; null if there is none.", example = "m1")
-                    Optional<String> member) {
+            Optional<String> member) {
         public Broker.NamedPartition lane() {
             return new Broker.NamedPartition(topic, partition);
         }
 
-        public static Share of(
-                Broker.NamedPartition lane, long committed, long end, Optional<String> member) {
-            return new Share(
-                    lane.topic(),
-                    lane.partition(),
-                    committed,
-                    end,
-                    Math.max(0, end - committed),
-                    member);
+        public static Share of(Broker.NamedPartition lane, long committed, long end, Optional<String> member) {
+            return new Share(lane.topic(), lane.partition(), committed, end, Math.max(0, end - committed), member);
         }
     }
 }

@@ -64,9 +64,7 @@ public final class Handout {
 
     /** The number of messages that still fit. None fit beside a gap, which has its own command. */
     public int room() {
-        return isGap() || keptBytes + offeredBytes >= BYTES_WANTED
-                ? 0
-                : countMax - kept.size() - offered.size();
+        return isGap() || keptBytes + offeredBytes >= BYTES_WANTED ? 0 : countMax - kept.size() - offered.size();
     }
 
     private boolean isGap() {
@@ -111,17 +109,11 @@ public final class Handout {
     private void add(DeliverableRange reach, long offset, KeyedValue content) {
         int partition = reach.lane().partition();
         int delivery = reach.deliveries() + 1;
-        String receipt =
-                new BoundReceipt(
-                                new Receipt(reach.topic(), partition, offset, delivery),
-                                isBound ? reach.lane().topic() : BoundReceipt.ANY)
-                        .words();
-        offered.add(
-                new Polled.Given(
-                        reach.topic(),
-                        ReadMessage.of(partition, offset, content),
-                        delivery,
-                        receipt));
+        String receipt = new BoundReceipt(
+                        new Receipt(reach.topic(), partition, offset, delivery),
+                        isBound ? reach.lane().topic() : BoundReceipt.ANY)
+                .words();
+        offered.add(new Polled.Given(reach.topic(), ReadMessage.of(partition, offset, content), delivery, receipt));
         offeredBytes += content.bytes();
     }
 
@@ -130,8 +122,7 @@ public final class Handout {
         long visibleNanos = isGap() ? 0 : request.visibleNanos();
         return portions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Take(request.group(), member, List.copyOf(portions), visibleNanos));
+                : Optional.of(new Take(request.group(), member, List.copyOf(portions), visibleNanos));
     }
 
     /** Keeps the offered messages, or drops them. */

@@ -37,8 +37,7 @@ record Headers(Map<String, String> texts) implements Document {
     static final class Type implements FieldType<Headers> {
         private static final int COUNT_MAX = 100;
         private static final int CHARS_MAX = 4_096;
-        private static final FieldType<Map<String, String>> TEXTS =
-                FieldTypes.texts(COUNT_MAX, CHARS_MAX);
+        private static final FieldType<Map<String, String>> TEXTS = FieldTypes.texts(COUNT_MAX, CHARS_MAX);
 
         @Override
         public Read<Headers> read(String name, Object raw) {

@@ -38,13 +38,15 @@ public final class LetterEndpoints {
     /** A request to redeliver dead letters. */
     public record RedriveRequest(
             Topic.Id topic,
+
             @Property(
-                            value = "The reason, for the audit trail.",
-                            example = "the printer has paper again",
-                            max = GroupEndpoints.REASON_CHARS_MAX)
-                    String reason,
+                    value = "The reason, for the audit trail.",
+                    example = "the printer has paper again",
+                    max = GroupEndpoints.REASON_CHARS_MAX)
+            String reason,
+
             @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
-                    Optional<String> group) {}
+            Optional<String> group) {}
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
         return List.of(list(unpacker), redrive());
@@ -52,8 +54,7 @@ public final class LetterEndpoints {
 
     private static Endpoint<Topics> list(Unpacker unpacker) {
         return Endpoints.gathers(
-                RecordEndpoint.get(
-                        812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic"),
+                RecordEndpoint.get(812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic"),
                 ReadLetters.Wanted.class,
                 ReadLetters.Page.class,
                 (wanted, spread) -> new ReadLetters(wanted, unpacker, spread));
@@ -61,8 +62,7 @@ public final class LetterEndpoints {
 
     private static Endpoint<Topics> redrive() {
         String path = PATH + "/redrive";
-        RecordRequest<RedriveRequest> form =
-                RecordRequest.of(RedriveRequest.class, Endpoint.Method.POST, path);
+        RecordRequest<RedriveRequest> form = RecordRequest.of(RedriveRequest.class, Endpoint.Method.POST, path);
         return new Endpoint<>(
                 813,
                 Endpoint.Method.POST,
@@ -71,23 +71,19 @@ public final class LetterEndpoints {
                 "Redrives up to 1,000 dead letters to their consumer groups",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Prepare<>(
-                        Redriven.RESULT, request -> Read.good(redrive(form.read(request)))));
+                new Verb.Prepare<>(Redriven.RESULT, request -> Read.good(redrive(form.read(request)))));
     }
 
     public static Verb.Preparation<Topics> redrive(RedriveRequest read) {
         List<Letters> found = new ArrayList<>();
         return new Verb.Preparation<>(
-                new Verb.Inquiry<>(read.topic.route(), new FindLetters(read).into(found::add)),
-                () -> {
+                new Verb.Inquiry<>(read.topic.route(), new FindLetters(read).into(found::add)), () -> {
                     Plan<Topics> everywhere = logs -> redrive(read, 0, logs, 0);
                     return new Verb.Intent<>(
                             read.topic.route(),
                             new Redrive(read.topic, read.reason, found.get(0).ids),
                             Optional.empty(),
-                            found.get(0).isSpread
-                                    ? Optional.of(first -> everywhere)
-                                    : Optional.empty());
+                            found.get(0).isSpread ? Optional.of(first -> everywhere) : Optional.empty());
                 });
     }
 
@@ -101,26 +97,20 @@ public final class LetterEndpoints {
         }
         Route route = read.topic.route().shifted(shift);
         List<DeadLetter.Id> ids = new ArrayList<>();
-        Plan<Topics> one =
-                new Verb.Preparation<>(
-                        new Verb.Inquiry<>(
-                                route, new FindLetters(read).into(found -> ids.addAll(found.ids))),
-                        () ->
-                                new Verb.Intent<>(
-                                        route,
-                                        new Redrive(
-                                                read.topic,
-                                                read.reason,
-                                                ids.stream().limit(REDRIVEN_MAX - done).toList())));
-        return Plan.after(
-                one.begin(logs),
-                answer -> {
-                    if (answer instanceof Answer.Accepted) {
-                        return redrive(
-                                read, shift + 1, logs, done + AnswerNumbers.of(answer, "redriven"));
-                    }
-                    return new Plan.Done<>(done == 0 ? answer : Unavailable.UNDER_WAY);
-                });
+        Plan<Topics> one = new Verb.Preparation<>(
+                new Verb.Inquiry<>(route, new FindLetters(read).into(found -> ids.addAll(found.ids))),
+                () -> new Verb.Intent<>(
+                        route,
+                        new Redrive(
+                                read.topic,
+                                read.reason,
+                                ids.stream().limit(REDRIVEN_MAX - done).toList())));
+        return Plan.after(one.begin(logs), answer -> {
+            if (answer instanceof Answer.Accepted) {
+                return redrive(read, shift + 1, logs, done + AnswerNumbers.of(answer, "redriven"));
+            }
+            return new Plan.Done<>(done == 0 ? answer : Unavailable.UNDER_WAY);
+        });
     }
 
     private record Letters(List<DeadLetter.Id> ids, boolean isSpread) {}
@@ -133,14 +123,12 @@ public final class LetterEndpoints {
                     ? Lookup.done(
                             found,
                             new Letters(
-                                    letters(committed, topic.get(), read.group),
-                                    committed.spreads.has(topic.get())))
+                                    letters(committed, topic.get(), read.group), committed.spreads.has(topic.get())))
                     : new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
         }
     }
 
-    private static List<DeadLetter.Id> letters(
-            Topics committed, Topic topic, Optional<String> group) {
+    private static List<DeadLetter.Id> letters(Topics committed, Topic topic, Optional<String> group) {
         List<DeadLetter.Id> found = new ArrayList<>();
         List<DeadLetter> page = committed.deadLetters.of(topic, 0, REDRIVEN_MAX);
         while (!page.isEmpty() && found.size() < REDRIVEN_MAX) {

@@ -20,46 +20,42 @@ import java.util.stream.Stream;
 /** Asks for the consumer groups, in the order of their names. */
 public record ListGroups(
         @Tenant int tenant,
-        @Property(
-                        value = "The maximum number of groups.",
-                        example = "100",
-                        min = 1,
-                        max = 1_000,
-                        defaultValue = "100")
-                int limit,
+
+        @Property(value = "The maximum number of groups.", example = "100", min = 1, max = 1_000, defaultValue = "100")
+        int limit,
+
         @Property(value = "The next_cursor of the previous page.", example = "billing")
-                Optional<String> cursor) {
+        Optional<String> cursor) {
 
     /** A page of the list. */
     record Page(
             @Property("The consumer groups.") List<Listed> groups,
-            @Property(
-                            value = "The cursor of the next page; null on the last page.",
-                            example = "billing")
-                    Optional<String> nextCursor)
+
+            @Property(value = "The cursor of the next page; null on the last page.", example = "billing")
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** A group in the list. */
     record Listed(
-            @Property(value = "The consumer group.", example = "shipping") String group,
-            @Property(value = "Its phase, by Kafka's name.", example = "Stable") String state,
-            @Property(value = "The number of its members.", example = "2") int memberCount) {}
+            @Property(value = "The consumer group.", example = "shipping")
+            String group,
+
+            @Property(value = "Its phase, by Kafka's name.", example = "Stable")
+            String state,
+
+            @Property(value = "The number of its members.", example = "2")
+            int memberCount) {}
 
     /** Asks each log for the groups that it coordinates. */
     public Plan.Step<Topics> run(int logs) {
         Map<Integer, Coordinated> lookups = new TreeMap<>();
         IntStream.range(0, logs).forEach(log -> lookups.put(log, new Coordinated(this, log, logs)));
-        return Logs.ask(
-                lookups,
-                found -> {
-                    List<Listed> all = first(found.values().stream().flatMap(List::stream));
-                    Optional<String> next =
-                            all.size() > limit
-                                    ? Optional.of(all.get(limit - 1).group)
-                                    : Optional.empty();
-                    return new Plan.Done<>(
-                            Answer.done(new Page(all.stream().limit(limit).toList(), next)));
-                });
+        return Logs.ask(lookups, found -> {
+            List<Listed> all = first(found.values().stream().flatMap(List::stream));
+            Optional<String> next = all.size() > limit ? Optional.of(all.get(limit - 1).group) : Optional.empty();
+            return new Plan.Done<>(
+                    Answer.done(new Page(all.stream().limit(limit).toList(), next)));
+        });
     }
 
     /** The groups of the page, and one more if there is a next page. */
@@ -70,23 +66,17 @@ public record ListGroups(
                 .toList();
     }
 
-    private record Coordinated(ListGroups wanted, int log, int logs)
-            implements RowLookup<Topics, List<Listed>> {
+    private record Coordinated(ListGroups wanted, int log, int logs) implements RowLookup<Topics, List<Listed>> {
         @Override
         public List<Listed> read(Topics rows, Moment now) {
             Logs all = new Logs(wanted.tenant, logs);
-            return wanted.first(
-                    rows.readers.byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
-                            .filter(
-                                    group ->
-                                            group.id().tenant() == wanted.tenant
-                                                    && all.of(group.id().group()) == log)
-                            .map(
-                                    group ->
-                                            new Listed(
-                                                    group.id().group(),
-                                                    group.state().phase().told(),
-                                                    group.members().size())));
+            return wanted.first(rows.readers.byNumber.between(0, Integer.MAX_VALUE, Integer.MAX_VALUE).stream()
+                    .filter(group -> group.id().tenant() == wanted.tenant
+                            && all.of(group.id().group()) == log)
+                    .map(group -> new Listed(
+                            group.id().group(),
+                            group.state().phase().told(),
+                            group.members().size())));
         }
     }
 }

@@ -53,37 +53,27 @@ record LiveRead(LiveTopic.Wanted wanted, Unpacker unpacker, Place place, boolean
             Optional<Topic> topic = rows.topics.find(wanted.topic());
             if (topic.isEmpty()
                     || wanted.partition().orElse(0) >= topic.get().terms().partitions()) {
-                return new Finding.Found<>(
-                        Answer.rejected(
-                                topic.isEmpty()
-                                        ? QueueRejection.TOPIC_NOT_FOUND
-                                        : QueueRejection.PARTITION_NOT_FOUND));
+                return new Finding.Found<>(Answer.rejected(
+                        topic.isEmpty() ? QueueRejection.TOPIC_NOT_FOUND : QueueRejection.PARTITION_NOT_FOUND));
             }
             Map<Integer, Long> offsets = new TreeMap<>();
             lanes(rows, topic.get(), wanted)
-                    .forEach(
-                            lane ->
-                                    offsets.put(
-                                            lane.id().partition(),
-                                            wanted.from(lane.start(), rows.stableEnd(lane))));
+                    .forEach(lane ->
+                            offsets.put(lane.id().partition(), wanted.from(lane.start(), rows.stableEnd(lane))));
             return Lookup.done(found, new Place(topic.get().number(), offsets, 0));
         }
     }
 
     private static List<TopicPartition> lanes(Topics rows, Topic topic, LiveTopic.Wanted wanted) {
         return wanted.partition()
-                .map(
-                        one ->
-                                rows.spreads.isHere(topic, one)
-                                        ? List.of(rows.lane(topic, one))
-                                        : List.<TopicPartition>of())
+                .map(one ->
+                        rows.spreads.isHere(topic, one) ? List.of(rows.lane(topic, one)) : List.<TopicPartition>of())
                 .orElseGet(() -> rows.lanesHere(topic));
     }
 
     @Override
     public Finding<Topics> ask(Topics rows, Moment now, Consumer<Part> found) {
-        Optional<Topic> topic =
-                rows.topics.find(wanted.topic()).filter(one -> one.number() == place.topic);
+        Optional<Topic> topic = rows.topics.find(wanted.topic()).filter(one -> one.number() == place.topic);
         if (topic.isEmpty()) {
             return new Finding.Found<>(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND));
         }
@@ -104,21 +94,15 @@ record LiveRead(LiveTopic.Wanted wanted, Unpacker unpacker, Place place, boolean
         }
         if (behind.isEmpty()) {
             return new Finding.Awaited<>(
-                    rows.arrivals.in(lanes.stream().map(TopicPartition::id).toList()),
-                    WAIT_NANOS,
-                    Logs.DONE);
+                    rows.arrivals.in(lanes.stream().map(TopicPartition::id).toList()), WAIT_NANOS, Logs.DONE);
         }
-        return MessageDecoder.trace(
-                unpacker,
-                BYTES_WANTED,
-                reader -> {
-                    Part part = read(reader, behind, reached);
-                    return later -> Lookup.done(found, part);
-                });
+        return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
+            Part part = read(reader, behind, reached);
+            return later -> Lookup.done(found, part);
+        });
     }
 
-    private Part read(
-            MessageDecoder reader, Map<Integer, LaneIndex> behind, Map<Integer, Long> reached) {
+    private Part read(MessageDecoder reader, Map<Integer, LaneIndex> behind, Map<Integer, Long> reached) {
         List<ReadMessage> messages = new ArrayList<>();
         int turn = place.turn;
         for (Map.Entry<Integer, LaneIndex> one : behind.entrySet()) {
@@ -126,11 +110,10 @@ record LiveRead(LiveTopic.Wanted wanted, Unpacker unpacker, Place place, boolean
                 break;
             }
             int partition = one.getValue().lane().id().partition();
-            MessageDecoder.Visitor tell =
-                    (offset, content) -> {
-                        messages.add(ReadMessage.of(partition, offset, content));
-                        return messages.size() < MESSAGES_MAX;
-                    };
+            MessageDecoder.Visitor tell = (offset, content) -> {
+                messages.add(ReadMessage.of(partition, offset, content));
+                return messages.size() < MESSAGES_MAX;
+            };
             reached.put(partition, reader.read(one.getValue(), reached.get(partition), tell));
             turn = one.getKey() + 1;
         }

@@ -35,15 +35,15 @@ public final class LiveTopic implements Follower<Topics> {
     /** The parameters of a stream. */
     public record Wanted(
             Topic.Id topic,
+
             @Property(value = "Only this partition.", example = "2", max = Topic.PARTITIONS_MAX - 1)
-                    Optional<Integer> partition,
+            Optional<Integer> partition,
+
             @Property(
-                            value =
-                                    "The start offset in each partition, earliest or latest;"
-                                            + " latest by default.",
-                            example = "earliest",
-                            type = OffsetType.class)
-                    Optional<String> offset) {
+                    value = "The start offset in each partition, earliest or latest;" + " latest by default.",
+                    example = "earliest",
+                    type = OffsetType.class)
+            Optional<String> offset) {
         public long from(long start, long end) {
             return Math.min(end, OffsetType.resolve(offset.orElse("latest"), start, end));
         }
@@ -51,27 +51,31 @@ public final class LiveTopic implements Follower<Topics> {
 
     /** The first message of a stream, which lists the start offsets. */
     public record Begin(
-            @Property(value = "Always begin.", example = "begin") String op,
+            @Property(value = "Always begin.", example = "begin")
+            String op,
+
             @Property("The streamed partitions.") List<From> partitions)
             implements RecordDocument {}
 
     /** The start offset in one partition. */
     public record From(
-            @Property(value = "The partition.", example = "2") int partition,
+            @Property(value = "The partition.", example = "2")
+            int partition,
+
             @Property(value = "The offset at which the stream starts.", example = "17")
-                    long offset) {}
+            long offset) {}
 
     /** A streamed message. */
     public record Come(
-            @Property(value = "Always message.", example = "message") String op,
-            ReadMessage message)
-            implements RecordDocument {}
+            @Property(value = "Always message.", example = "message")
+            String op,
+
+            ReadMessage message) implements RecordDocument {}
 
     /** Creates the subscription, which first checks that the topic exists. */
     Verb.Watching<Topics> watching() {
         return new Verb.Watching<>(
-                new Verb.Inquiry<>(wanted.topic.route(), new LiveRead.Start(wanted).asQuestion()),
-                this);
+                new Verb.Inquiry<>(wanted.topic.route(), new LiveRead.Start(wanted).asQuestion()), this);
     }
 
     @Override
@@ -95,48 +99,36 @@ public final class LiveTopic implements Follower<Topics> {
 
     private Plan.Step<Topics> begin(int logs, boolean isSpread) {
         Map<Integer, LiveRead.Start> starts = new TreeMap<>();
-        IntStream shifts =
-                wanted.partition.map(IntStream::of).orElseGet(() -> IntStream.range(0, logs));
-        shifts.forEach(
-                shift ->
-                        starts.put(
-                                wanted.topic
-                                        .route()
-                                        .shifted(isSpread ? shift : 0)
-                                        .partition(logs)
-                                        .orElseThrow(),
-                                new LiveRead.Start(wanted)));
-        return Logs.ask(
-                starts,
-                found -> {
-                    places.putAll(found);
-                    Map<Integer, Long> offsets = new TreeMap<>();
-                    found.values().forEach(place -> offsets.putAll(place.offsets()));
-                    news.add(
-                            new Begin(
-                                    "begin",
-                                    offsets.entrySet().stream()
-                                            .map(one -> new From(one.getKey(), one.getValue()))
-                                            .toList()));
-                    return read();
-                });
+        IntStream shifts = wanted.partition.map(IntStream::of).orElseGet(() -> IntStream.range(0, logs));
+        shifts.forEach(shift -> starts.put(
+                wanted.topic
+                        .route()
+                        .shifted(isSpread ? shift : 0)
+                        .partition(logs)
+                        .orElseThrow(),
+                new LiveRead.Start(wanted)));
+        return Logs.ask(starts, found -> {
+            places.putAll(found);
+            Map<Integer, Long> offsets = new TreeMap<>();
+            found.values().forEach(place -> offsets.putAll(place.offsets()));
+            news.add(new Begin(
+                    "begin",
+                    offsets.entrySet().stream()
+                            .map(one -> new From(one.getKey(), one.getValue()))
+                            .toList()));
+            return read();
+        });
     }
 
     private Plan.Step<Topics> read() {
         Map<Integer, LiveRead> reads = new TreeMap<>();
-        places.forEach(
-                (log, place) ->
-                        reads.put(log, new LiveRead(wanted, unpacker, place, news.isEmpty())));
-        return Logs.ask(
-                reads,
-                found -> {
-                    found.forEach(
-                            (log, part) -> {
-                                places.put(log, part.reached());
-                                part.messages()
-                                        .forEach(message -> news.add(new Come("message", message)));
-                            });
-                    return new Plan.Done<>(Logs.DONE);
-                });
+        places.forEach((log, place) -> reads.put(log, new LiveRead(wanted, unpacker, place, news.isEmpty())));
+        return Logs.ask(reads, found -> {
+            found.forEach((log, part) -> {
+                places.put(log, part.reached());
+                part.messages().forEach(message -> news.add(new Come("message", message)));
+            });
+            return new Plan.Done<>(Logs.DONE);
+        });
     }
 }

@@ -32,16 +32,9 @@ import java.util.function.Function;
 record LogSource(Unpacker unpacker) implements PollSource {
     @Override
     public Plan.Step<Topics> collect(
-            Assignment assignment,
-            int log,
-            Handout handout,
-            Function<Answer, Plan.Step<Topics>> then) {
+            Assignment assignment, int log, Handout handout, Function<Answer, Plan.Step<Topics>> then) {
         return new Plan.Ask<>(
-                Map.of(
-                        log,
-                        new Collect(unpacker, assignment, log, handout.left())
-                                .into(handout::receive)),
-                then);
+                Map.of(log, new Collect(unpacker, assignment, log, handout.left()).into(handout::receive)), then);
     }
 
     @Override
@@ -51,20 +44,19 @@ record LogSource(Unpacker unpacker) implements PollSource {
             int wanted,
             Consumer<List<NoteKeys.Window>> receiver,
             Function<Answer, Plan.Step<Topics>> then) {
-        return new Plan.Ask<>(
-                Map.of(log, new ReadKeys(unpacker, assignment, log, wanted).into(receiver)), then);
+        return new Plan.Ask<>(Map.of(log, new ReadKeys(unpacker, assignment, log, wanted).into(receiver)), then);
     }
 
     private record Collect(Unpacker unpacker, Assignment assignment, int log, Handout.Left left)
             implements Lookup<Topics, Handout.Offer> {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Handout.Offer> found) {
-            if (Logs.areElsewhere(
-                    rows, assignment.group().id().tenant(), assignment.lanes().get(log).stream())) {
+            if (Logs.areElsewhere(rows, assignment.group().id().tenant(), assignment.lanes().get(log).stream())) {
                 return new Finding.Found<>(SharedTable.STALE);
             }
             List<DeliverableRange> all = reaches(rows, assignment, log, now, left.count());
-            all.removeIf(one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
+            all.removeIf(
+                    one -> assignment.sharing() == Sharing.KEYS && one.span().isEmpty());
             // The oldest message comes first, so that a busy lane does not starve the others.
             all.sort(DeliverableRange.BY_DUE_TIME.thenComparingLong(one -> arrival(rows, one)));
             return new LogSource(unpacker).read(rows, all, new Handout(left), found);
@@ -79,8 +71,7 @@ record LogSource(Unpacker unpacker) implements PollSource {
      * The messages that are new or visible again; of those that wait for their key's turn, up to
      * {@code limit} a lane.
      */
-    static List<DeliverableRange> reaches(
-            Topics rows, Assignment assignment, int log, Moment now, int limit) {
+    static List<DeliverableRange> reaches(Topics rows, Assignment assignment, int log, Moment now, int limit) {
         long time = Math.max(assignment.nowNanos(), now.timeNanos());
         List<DeliverableRange> all = new ArrayList<>();
         for (Broker.NamedPartition name : assignment.lanes().get(log)) {
@@ -90,15 +81,10 @@ record LogSource(Unpacker unpacker) implements PollSource {
                             Progress.Id.of(assignment.group().id(), lane.get().id()))) {
                 Progress progress = rows.readers.progress(assignment.group(), lane.get());
                 List<DeliverableRange> some =
-                        new ArrayList<>(
-                                DeliverableRange.of(
-                                        name.topic(), progress, rows.stableEnd(lane.get()), time));
+                        new ArrayList<>(DeliverableRange.of(name.topic(), progress, rows.stableEnd(lane.get()), time));
                 if (assignment.sharing() == Sharing.KEYS
                         && some.removeIf(one -> one.span().isPresent())) {
-                    all.addAll(
-                            rows.readers
-                                    .keys(progress.id())
-                                    .free(name.topic(), progress, time, limit));
+                    all.addAll(rows.readers.keys(progress.id()).free(name.topic(), progress, time, limit));
                 }
                 all.addAll(some);
             }
@@ -110,82 +96,58 @@ record LogSource(Unpacker unpacker) implements PollSource {
      * Copies the index of as many reaches as can fill the handout, and reads them on the worker.
      */
     private Finding<Topics> read(
-            Topics rows,
-            List<DeliverableRange> reaches,
-            Handout handout,
-            Consumer<Handout.Offer> found) {
+            Topics rows, List<DeliverableRange> reaches, Handout handout, Consumer<Handout.Offer> found) {
         Map<DeliverableRange, LaneIndex> indexes = new LinkedHashMap<>();
         long room = handout.room();
         for (int i = 0; i < reaches.size() && room > 0; i++) {
             DeliverableRange reach = reaches.get(i);
             int count = (int) Math.min(room, reach.to() - reach.from());
-            indexes.put(
-                    reach,
-                    rows.indexes.from(rows.lane(reach.lane()).orElseThrow(), reach.from(), count));
+            indexes.put(reach, rows.indexes.from(rows.lane(reach.lane()).orElseThrow(), reach.from(), count));
             room -= count;
         }
         if (indexes.isEmpty()) {
             return new Finding.Found<>(Logs.DONE);
         }
-        return MessageDecoder.trace(
-                unpacker,
-                Handout.BYTES_WANTED,
-                reader -> {
-                    indexes.forEach((reach, index) -> offer(reader, reach, index, handout));
-                    return later -> Lookup.done(found, handout.offered());
-                });
+        return MessageDecoder.trace(unpacker, Handout.BYTES_WANTED, reader -> {
+            indexes.forEach((reach, index) -> offer(reader, reach, index, handout));
+            return later -> Lookup.done(found, handout.offered());
+        });
     }
 
-    private static void offer(
-            MessageDecoder reader, DeliverableRange reach, LaneIndex index, Handout handout) {
+    private static void offer(MessageDecoder reader, DeliverableRange reach, LaneIndex index, Handout handout) {
         if (handout.room() == 0 || reader.isFull()) {
             return;
         }
         long[] next = {reach.from()};
-        index.walk(
-                reader.log(),
-                reach.from(),
-                place -> {
-                    long offset = next[0];
-                    long wanted = Math.min(handout.room(), reach.to() - offset);
-                    List<KeyedValue> contents = new ArrayList<>();
-                    long[] gapEnd = {-1};
-                    long reached =
-                            reader.read(
-                                    place,
-                                    offset,
-                                    (at, content) -> {
-                                        if (at != offset + contents.size()) {
-                                            gapEnd[0] = at;
-                                            return false;
-                                        }
-                                        return contents.add(content) && contents.size() < wanted;
-                                    });
-                    long end = gapEnd[0] < 0 ? reached : gapEnd[0];
-                    if (end > offset) {
-                        next[0] = handout.offer(reach, offset, contents, end);
-                    }
-                    return next[0] == end
-                            && end < reach.to()
-                            && handout.room() > 0
-                            && !reader.isFull();
-                });
+        index.walk(reader.log(), reach.from(), place -> {
+            long offset = next[0];
+            long wanted = Math.min(handout.room(), reach.to() - offset);
+            List<KeyedValue> contents = new ArrayList<>();
+            long[] gapEnd = {-1};
+            long reached = reader.read(place, offset, (at, content) -> {
+                if (at != offset + contents.size()) {
+                    gapEnd[0] = at;
+                    return false;
+                }
+                return contents.add(content) && contents.size() < wanted;
+            });
+            long end = gapEnd[0] < 0 ? reached : gapEnd[0];
+            if (end > offset) {
+                next[0] = handout.offer(reach, offset, contents, end);
+            }
+            return next[0] == end && end < reach.to() && handout.room() > 0 && !reader.isFull();
+        });
     }
 
     @Override
-    public Plan.Step<Topics> await(
-            Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then) {
+    public Plan.Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then) {
         Map<Integer, Wait> waits = new TreeMap<>();
-        assignment
-                .lanes()
-                .keySet()
-                .forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
+        assignment.lanes().keySet().forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
         return Logs.ask(waits, hasNews -> then.apply(hasNews.isEmpty()));
     }
 
     /** Waits in one log for a message, or for a rebalance of the group. */
-    private record Wait(Assignment assignment, int log, long waitNanos)
-            implements Lookup<Topics, Boolean> {
+    private record Wait(Assignment assignment, int log, long waitNanos) implements Lookup<Topics, Boolean> {
         @Override
         public boolean mayWait() {
             return true;
@@ -194,23 +156,20 @@ record LogSource(Unpacker unpacker) implements PollSource {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Boolean> hasNews) {
             Group group = rows.readers.group(assignment.group().id());
-            boolean isRebalanced =
-                    !group.members().isEmpty() && !group.state().equals(assignment.group().state());
+            boolean isRebalanced = !group.members().isEmpty()
+                    && !group.state().equals(assignment.group().state());
             if (isRebalanced || !reaches(rows, assignment, log, now, 1).isEmpty()) {
                 return Lookup.done(hasNews, true);
             }
-            List<TopicPartition.Id> lanes =
-                    assignment.lanes().get(log).stream()
-                            .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
-                            .map(TopicPartition::id)
-                            .toList();
+            List<TopicPartition.Id> lanes = assignment.lanes().get(log).stream()
+                    .flatMap(name -> rows.lane(group.id().tenant(), name).stream())
+                    .map(TopicPartition::id)
+                    .toList();
             Finding.News rebalance = rows.readers.arrivals.in(List.of(group.number()));
             // An acknowledgement can free the next message of a key, or make room for new ones.
-            Finding.News move =
-                    rows.readers.moves.in(
-                            lanes.stream().map(lane -> Progress.Id.of(group.id(), lane)).toList());
-            return new Finding.Awaited<>(
-                    rows.arrivals.in(lanes).or(rebalance).or(move), waitNanos, Logs.DONE);
+            Finding.News move = rows.readers.moves.in(
+                    lanes.stream().map(lane -> Progress.Id.of(group.id(), lane)).toList());
+            return new Finding.Awaited<>(rows.arrivals.in(lanes).or(rebalance).or(move), waitNanos, Logs.DONE);
         }
     }
 }

@@ -24,19 +24,14 @@ final class LongText implements FieldType<String> {
     static Read<byte[]> bytes(String name, String text, boolean isBase64) {
         byte[] bytes;
         try {
-            bytes =
-                    isBase64
-                            ? Base64.getDecoder().decode(text)
-                            : text.getBytes(StandardCharsets.UTF_8);
+            bytes = isBase64 ? Base64.getDecoder().decode(text) : text.getBytes(StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notBase64) {
             return Read.bad(INVALID_FIELD, name, name + " must be base64, as encoding says");
         }
         return bytes.length <= BYTES_MAX
                 ? Read.good(bytes)
                 : Read.bad(
-                        INVALID_FIELD,
-                        name,
-                        name + " has " + bytes.length + " bytes, at most " + BYTES_MAX + " fit");
+                        INVALID_FIELD, name, name + " has " + bytes.length + " bytes, at most " + BYTES_MAX + " fit");
     }
 
     @Override

@@ -17,33 +17,34 @@ import java.util.Optional;
 /** A message as a client sends it by HTTP. */
 public record NewMessage(
         @Property(
-                        value = "Messages with the same key go to the same partition.",
-                        example = "anna",
-                        type = LongText.class)
-                Optional<String> key,
+                value = "Messages with the same key go to the same partition.",
+                example = "anna",
+                type = LongText.class)
+        Optional<String> key,
+
         @Property(
-                        value = "The message: a text, or JSON, which readers get as a text.",
-                        example = "paid",
-                        type = ValueType.class)
-                Optional<String> value,
+                value = "The message: a text, or JSON, which readers get as a text.",
+                example = "paid",
+                type = ValueType.class)
+        Optional<String> value,
+
+        @Property(value = "The message headers.", example = "{\"a\":\"b\"}", type = Headers.Type.class)
+        Optional<Headers> headers,
+
         @Property(
-                        value = "The message headers.",
-                        example = "{\"a\":\"b\"}",
-                        type = Headers.Type.class)
-                Optional<Headers> headers,
+                value = "The partition; by default the key chooses it.",
+                example = "2",
+                max = Topic.PARTITIONS_MAX - 1)
+        Optional<Integer> partition,
+
         @Property(
-                        value = "The partition; by default the key chooses it.",
-                        example = "2",
-                        max = Topic.PARTITIONS_MAX - 1)
-                Optional<Integer> partition,
-        @Property(
-                        value = "The time of a delayed delivery; immediately by default.",
-                        example = "2027-03-01T12:00:00.000000000Z")
-                Optional<Long> deliverAtNanos,
-        @Property(
-                        value = "A deduplication id: a message with the same id is stored once.",
-                        example = "m-1")
-                Optional<String> messageId,
+                value = "The time of a delayed delivery; immediately by default.",
+                example = "2027-03-01T12:00:00.000000000Z")
+        Optional<Long> deliverAtNanos,
+
+        @Property(value = "A deduplication id: a message with the same id is stored once.", example = "m-1")
+        Optional<String> messageId,
+
         @Property("The encoding of a binary key and value.") Optional<Encoding> encoding) {
 
     /**
@@ -66,17 +67,8 @@ public record NewMessage(
     Read<KeyedValue> content(String name, long nowNanos) {
         long time = Math.max(nowNanos, deliverAtNanos.orElse(0L)) / BatchLocation.NANOS_PER_MILLI;
         return bytes(name + "/key", key)
-                .then(
-                        keyBytes ->
-                                bytes(name + "/value", value)
-                                        .then(
-                                                valueBytes ->
-                                                        Read.good(
-                                                                new KeyedValue(
-                                                                        time,
-                                                                        keyBytes,
-                                                                        valueBytes,
-                                                                        keptHeaders()))));
+                .then(keyBytes -> bytes(name + "/value", value)
+                        .then(valueBytes -> Read.good(new KeyedValue(time, keyBytes, valueBytes, keptHeaders()))));
     }
 
     /** Its partition. Messages without a key that have the same {@code seed} share one. */
@@ -95,12 +87,8 @@ public record NewMessage(
 
     private List<KeyedValue.Header> keptHeaders() {
         return headers.orElse(Headers.NONE).texts().entrySet().stream()
-                .map(
-                        header ->
-                                new KeyedValue.Header(
-                                        header.getKey(),
-                                        Optional.of(
-                                                StandardCharsets.UTF_8.encode(header.getValue()))))
+                .map(header -> new KeyedValue.Header(
+                        header.getKey(), Optional.of(StandardCharsets.UTF_8.encode(header.getValue()))))
                 .toList();
     }
 }

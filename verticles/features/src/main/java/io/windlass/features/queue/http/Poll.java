@@ -72,11 +72,7 @@ public final class Poll {
      *
      * @param sizes the partition counts of the subscribed topics whose home is the coordinator
      */
-    private record Standing(
-            Group group,
-            Optional<GroupMember> member,
-            boolean isShared,
-            Map<String, Integer> sizes) {}
+    private record Standing(Group group, Optional<GroupMember> member, boolean isShared, Map<String, Integer> sizes) {}
 
     private record FindStanding(Group.Id id, String member, List<String> topics)
             implements RowLookup<Topics, Standing> {
@@ -90,8 +86,7 @@ public final class Poll {
                         .filter(rows.spreads::isHome)
                         .ifPresent(topic -> sizes.put(name, topic.terms().partitions()));
             }
-            return new Standing(
-                    group, rows.readers.member(group, member), group.isShared(rows), sizes);
+            return new Standing(group, rows.readers.member(group, member), group.isShared(rows), sizes);
         }
     }
 
@@ -106,17 +101,10 @@ public final class Poll {
         this.endNanos = nowNanos + request.waitNanos();
     }
 
-    public static Plan<Topics> plan(
-            PollRequest request, PollSource source, SpreadTopics spread, Request client) {
-        return count ->
-                request.share() != Sharing.PARTITIONS && !client.writes(FORMAT)
-                        ? new Plan.Done<>(FormatFeature.TOO_NEW)
-                        : new Poll(
-                                        request,
-                                        source,
-                                        new Logs(request.group().tenant(), count, spread),
-                                        client)
-                                .round();
+    public static Plan<Topics> plan(PollRequest request, PollSource source, SpreadTopics spread, Request client) {
+        return count -> request.share() != Sharing.PARTITIONS && !client.writes(FORMAT)
+                ? new Plan.Done<>(FormatFeature.TOO_NEW)
+                : new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
     }
 
     private Plan.Step<Topics> round() {
@@ -124,8 +112,9 @@ public final class Poll {
             return done();
         }
         nowNanos = Math.max(nowNanos, client.timeNanos());
-        List<String> remote =
-                request.sorted().stream().filter(topic -> logs.of(topic) != coordinator).toList();
+        List<String> remote = request.sorted().stream()
+                .filter(topic -> logs.of(topic) != coordinator)
+                .toList();
         return logs.lookUp(
                 remote,
                 topic -> topic,
@@ -152,8 +141,7 @@ public final class Poll {
         for (String topic : request.sorted()) {
             if (!sizes.containsKey(topic)) {
                 return new Plan.Done<>(
-                        Answer.rejected(
-                                QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
+                        Answer.rejected(QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
             }
         }
         Join join = request.join(remote);
@@ -170,8 +158,7 @@ public final class Poll {
         if (!hasBeaten && member.get().isSeenLongAgo(nowNanos)) {
             hasBeaten = true;
             Beat beat = new Beat(request.group(), request.member(), -1);
-            return new Plan.Submit<>(
-                    coordinator, beat, answer -> unlessFailed(answer, this::round));
+            return new Plan.Submit<>(coordinator, beat, answer -> unlessFailed(answer, this::round));
         }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
         own = isStable ? lanes(member.get(), sizes) : List.of();
@@ -181,9 +168,7 @@ public final class Poll {
         Collections.rotate(order, (int) Hashes.mix(nowNanos));
         lanes.putIfAbsent(coordinator, List.of());
         hasOffered = false;
-        return collect(
-                new PollSource.Assignment(standing.group, lanes, request.share(), nowNanos),
-                order.iterator());
+        return collect(new PollSource.Assignment(standing.group, lanes, request.share(), nowNanos), order.iterator());
     }
 
     private List<Broker.NamedPartition> lanes(GroupMember member, Map<String, Integer> sizes) {
@@ -191,14 +176,8 @@ public final class Poll {
             return Assignment.assigned(member.assignment()).all();
         }
         List<Broker.NamedPartition> all = new ArrayList<>();
-        sizes.forEach(
-                (topic, count) ->
-                        IntStream.range(0, count)
-                                .forEach(
-                                        partition ->
-                                                all.add(
-                                                        new Broker.NamedPartition(
-                                                                topic, partition))));
+        sizes.forEach((topic, count) ->
+                IntStream.range(0, count).forEach(partition -> all.add(new Broker.NamedPartition(topic, partition))));
         return all;
     }
 
@@ -209,32 +188,23 @@ public final class Poll {
         int log = rest.next();
         Supplier<Plan.Step<Topics>> take = () -> take(log, () -> collect(assignment, rest));
         Supplier<Plan.Step<Topics>> offer =
-                () ->
-                        source.collect(
-                                assignment, log, handout, answer -> unlessFailed(answer, take));
+                () -> source.collect(assignment, log, handout, answer -> unlessFailed(answer, take));
         return request.share() == Sharing.KEYS ? noteKeys(assignment, log, offer) : offer.get();
     }
 
-    private Plan.Step<Topics> noteKeys(
-            PollSource.Assignment assignment, int log, Supplier<Plan.Step<Topics>> then) {
+    private Plan.Step<Topics> noteKeys(PollSource.Assignment assignment, int log, Supplier<Plan.Step<Topics>> then) {
         List<NoteKeys.Window> windows = new ArrayList<>();
-        Supplier<Plan.Step<Topics>> note =
-                () -> {
-                    if (windows.isEmpty()) {
-                        return then.get();
-                    }
-                    hasOffered = true;
-                    return new Plan.Submit<>(
-                            log,
-                            new NoteKeys(request.group(), log == coordinator, windows),
-                            answer -> unlessFailed(answer, then));
-                };
-        return source.readKeys(
-                assignment,
-                log,
-                handout.room(),
-                windows::addAll,
-                answer -> unlessFailed(answer, note));
+        Supplier<Plan.Step<Topics>> note = () -> {
+            if (windows.isEmpty()) {
+                return then.get();
+            }
+            hasOffered = true;
+            return new Plan.Submit<>(
+                    log,
+                    new NoteKeys(request.group(), log == coordinator, windows),
+                    answer -> unlessFailed(answer, then));
+        };
+        return source.readKeys(assignment, log, handout.room(), windows::addAll, answer -> unlessFailed(answer, note));
     }
 
     private Plan.Step<Topics> take(int log, Supplier<Plan.Step<Topics>> then) {
@@ -246,13 +216,10 @@ public final class Poll {
             return then.get();
         }
         hasOffered = true;
-        return new Plan.Submit<>(
-                log,
-                take.get(),
-                answer -> {
-                    handout.settle(answer instanceof Answer.Accepted);
-                    return unlessFailed(answer, then);
-                });
+        return new Plan.Submit<>(log, take.get(), answer -> {
+            handout.settle(answer instanceof Answer.Accepted);
+            return unlessFailed(answer, then);
+        });
     }
 
     private Plan.Step<Topics> endRound(PollSource.Assignment assignment) {
@@ -266,16 +233,13 @@ public final class Poll {
             return done();
         }
         long sliceNanos = Math.min(endNanos - nowNanos, SLICE_NANOS);
-        return source.await(
-                assignment,
-                sliceNanos,
-                hasPassed -> {
-                    if (hasPassed) {
-                        nowNanos += sliceNanos;
-                    }
-                    hasBeaten = false;
-                    return round();
-                });
+        return source.await(assignment, sliceNanos, hasPassed -> {
+            if (hasPassed) {
+                nowNanos += sliceNanos;
+            }
+            hasBeaten = false;
+            return round();
+        });
     }
 
     /**
@@ -284,8 +248,7 @@ public final class Poll {
      */
     private Plan.Step<Topics> unlessFailed(Answer answer, Supplier<Plan.Step<Topics>> next) {
         boolean isLate =
-                answer instanceof Rejected rejected
-                        && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
+                answer instanceof Rejected rejected && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
         if (isLate || answer instanceof Answer.Accepted) {
             return next.get();
         }
@@ -293,8 +256,9 @@ public final class Poll {
     }
 
     private Plan.Step<Topics> done() {
-        List<Polled.Owned> assignment =
-                own.stream().map(lane -> new Polled.Owned(lane.topic(), lane.partition())).toList();
+        List<Polled.Owned> assignment = own.stream()
+                .map(lane -> new Polled.Owned(lane.topic(), lane.partition()))
+                .toList();
         return new Plan.Done<>(Answer.done(new Polled(handout.messages(), assignment)));
     }
 }

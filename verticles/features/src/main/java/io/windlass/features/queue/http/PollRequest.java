@@ -13,45 +13,41 @@ import java.util.Map;
 /** A member's request for messages. */
 public record PollRequest(
         Group.Id group,
-        @Property(value = "The member id, chosen by the consumer.", example = "m1") String member,
+
+        @Property(value = "The member id, chosen by the consumer.", example = "m1")
+        String member,
+
         @Property(value = "The subscribed topics.", example = "orders", min = 1, max = 100)
-                List<String> topics,
+        List<String> topics,
+
         @Property(
-                        value =
-                                "The maximum number of messages; fewer are returned if they are"
-                                        + " large.",
-                        example = "100",
-                        min = 1,
-                        max = 1_000,
-                        defaultValue = "100")
-                int limit,
+                value = "The maximum number of messages; fewer are returned if they are" + " large.",
+                example = "100",
+                min = 1,
+                max = 1_000,
+                defaultValue = "100")
+        int limit,
+
+        @Property(value = "The long-poll timeout in milliseconds.", example = "1000", max = 30_000, defaultValue = "0")
+        int waitMs,
+
         @Property(
-                        value = "The long-poll timeout in milliseconds.",
-                        example = "1000",
-                        max = 30_000,
-                        defaultValue = "0")
-                int waitMs,
+                value = "The visibility timeout in seconds, after which an" + " unacknowledged message is redelivered.",
+                example = "30",
+                min = 1,
+                max = 43_200,
+                defaultValue = "30")
+        int visibleSeconds,
+
         @Property(
-                        value =
-                                "The visibility timeout in seconds, after which an"
-                                        + " unacknowledged message is redelivered.",
-                        example = "30",
-                        min = 1,
-                        max = 43_200,
-                        defaultValue = "30")
-                int visibleSeconds,
+                value = "Whether messages are acknowledged on delivery, which" + " makes delivery at most once.",
+                defaultValue = "false")
+        boolean autoAck,
+
         @Property(
-                        value =
-                                "Whether messages are acknowledged on delivery, which"
-                                        + " makes delivery at most once.",
-                        defaultValue = "false")
-                boolean autoAck,
-        @Property(
-                        value =
-                                "The unit that members share out. With keys, each key"
-                                        + " keeps its order.",
-                        defaultValue = "partitions")
-                Sharing share) {
+                value = "The unit that members share out. With keys, each key" + " keeps its order.",
+                defaultValue = "partitions")
+        Sharing share) {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -68,14 +64,7 @@ public record PollRequest(
 
     /** The command that makes it a member; see {@link TopicSizes} for {@code sizes}. */
     Join join(Map<String, Integer> sizes) {
-        return new Join(
-                group,
-                member,
-                true,
-                member,
-                TIMES,
-                "",
-                TopicSizes.protocols(sorted(), share, sizes));
+        return new Join(group, member, true, member, TIMES, "", TopicSizes.protocols(sorted(), share, sizes));
     }
 
     public List<String> sorted() {

@@ -20,11 +20,7 @@ public interface PollSource {
      * @param group as its coordinator has it
      * @param lanes by log; the coordinator is always among the logs
      */
-    record Assignment(
-            Group group,
-            Map<Integer, List<Broker.NamedPartition>> lanes,
-            Sharing sharing,
-            long nowNanos) {}
+    record Assignment(Group group, Map<Integer, List<Broker.NamedPartition>> lanes, Sharing sharing, long nowNanos) {}
 
     /**
      * Reads the keys of new messages in one log, if fewer than {@code wanted} messages are free
@@ -41,12 +37,8 @@ public interface PollSource {
 
     /** Offers the next messages of the member's lanes in one log. */
     Plan.Step<Topics> collect(
-            Assignment assignment,
-            int log,
-            Handout handout,
-            Function<Answer, Plan.Step<Topics>> then);
+            Assignment assignment, int log, Handout handout, Function<Answer, Plan.Step<Topics>> then);
 
     /** Waits until it is worth polling again; {@code then} receives whether the wait timed out. */
-    Plan.Step<Topics> await(
-            Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then);
+    Plan.Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then);
 }

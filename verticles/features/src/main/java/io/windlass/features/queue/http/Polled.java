@@ -12,13 +12,22 @@ record Polled(
 
     /** A message with its receipt. */
     record Given(
-            @Property(value = "Its topic.", example = "orders") String topic,
+            @Property(value = "Its topic.", example = "orders")
+            String topic,
+
             ReadMessage message,
-            @Property(value = "The delivery count.", example = "1") int delivery,
-            @Property(value = "Acknowledges it.", example = "orders-0-0-1") String receipt) {}
+
+            @Property(value = "The delivery count.", example = "1")
+            int delivery,
+
+            @Property(value = "Acknowledges it.", example = "orders-0-0-1")
+            String receipt) {}
 
     /** A partition of a topic. */
     record Owned(
-            @Property(value = "The topic.", example = "orders") String topic,
-            @Property(value = "The partition.", example = "2") int partition) {}
+            @Property(value = "The topic.", example = "orders")
+            String topic,
+
+            @Property(value = "The partition.", example = "2")
+            int partition) {}
 }

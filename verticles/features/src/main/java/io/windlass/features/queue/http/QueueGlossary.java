@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** The OpenAPI descriptions of the queue's request and response fields. */
 public final class QueueGlossary {
-    public static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    public static final Glossary GLOSSARY = Glossary.of("""
                     counted: The number of receipts that were known.
                     crc: The CRC-32C of the value.
                     encoding: The way in which the value is written, if it is no text.

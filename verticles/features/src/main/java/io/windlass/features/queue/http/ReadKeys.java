@@ -41,23 +41,19 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
                 >= wanted) {
             return Lookup.done();
         }
-        List<Fresh> fresh =
-                all.stream()
-                        .filter(one -> one.span().isEmpty())
-                        .sorted(Comparator.comparingLong(one -> LogSource.arrival(rows, one)))
-                        .limit(LANES_MAX)
-                        .map(one -> fresh(rows, one))
-                        .toList();
+        List<Fresh> fresh = all.stream()
+                .filter(one -> one.span().isEmpty())
+                .sorted(Comparator.comparingLong(one -> LogSource.arrival(rows, one)))
+                .limit(LANES_MAX)
+                .map(one -> fresh(rows, one))
+                .toList();
         if (fresh.isEmpty()) {
             return Lookup.done();
         }
-        return MessageDecoder.trace(
-                unpacker,
-                Handout.BYTES_WANTED,
-                reader -> {
-                    List<NoteKeys.Window> windows = read(reader, fresh);
-                    return later -> Lookup.done(found, windows);
-                });
+        return MessageDecoder.trace(unpacker, Handout.BYTES_WANTED, reader -> {
+            List<NoteKeys.Window> windows = read(reader, fresh);
+            return later -> Lookup.done(found, windows);
+        });
     }
 
     private Fresh fresh(Topics rows, DeliverableRange range) {
@@ -73,11 +69,8 @@ record ReadKeys(Unpacker unpacker, PollSource.Assignment assignment, int log, in
             DeliverableRange range = all.get(i).range;
             int room = Math.min(left, all.get(i).room);
             List<OpenKeys.Keyed> keys = new ArrayList<>();
-            MessageDecoder.Visitor note =
-                    (offset, message) ->
-                            offset < range.to()
-                                    && keys.add(new OpenKeys.Keyed(offset, hash(message)))
-                                    && keys.size() < room;
+            MessageDecoder.Visitor note = (offset, message) ->
+                    offset < range.to() && keys.add(new OpenKeys.Keyed(offset, hash(message))) && keys.size() < room;
             long to = Math.min(range.to(), reader.read(all.get(i).index, range.from(), note));
             if (to > range.from()) {
                 windows.add(new NoteKeys.Window(range.lane(), range.from(), to, keys));

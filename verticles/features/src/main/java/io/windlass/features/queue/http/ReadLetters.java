@@ -50,21 +50,21 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
     /** The dead letters that a client wants to see. */
     public record Wanted(
             Topic.Id topic,
+
             @Property(
-                            value =
-                                    "The maximum number of messages; fewer are returned if they"
-                                            + " are large.",
-                            example = "20",
-                            min = 1,
-                            max = 100,
-                            defaultValue = "20")
-                    int limit,
+                    value = "The maximum number of messages; fewer are returned if they" + " are large.",
+                    example = "20",
+                    min = 1,
+                    max = 100,
+                    defaultValue = "20")
+            int limit,
+
             @Property(
-                            value = "The next_cursor of the previous page.",
-                            example = "7",
-                            pattern = "^[0-9]{1,18}$",
-                            max = 18)
-                    Optional<String> cursor) {
+                    value = "The next_cursor of the previous page.",
+                    example = "7",
+                    pattern = "^[0-9]{1,18}$",
+                    max = 18)
+            Optional<String> cursor) {
         /** The letters of the page, and one more if there is a next page. */
         public List<DeadLetter> letters(Topics committed) {
             long after = cursor.map(Long::parseLong).orElse(0L);
@@ -79,19 +79,21 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
     /** A dead letter with its message. */
     public record Told(
             ReadMessage message,
+
             @Property(value = "The consumer group that dead-lettered it.", example = "shipping")
-                    String group,
+            String group,
+
             @Property(value = "The number of deliveries to the group.", example = "5")
-                    int deliveries,
+            int deliveries,
+
             @Property(
-                            value = "Why it was not acknowledged.",
-                            example = "not acknowledged in time",
-                            max = GroupEndpoints.REASON_CHARS_MAX)
-                    String reason,
-            @Property(
-                            value = "When it became a dead letter.",
-                            example = "2026-11-22T09:00:00.000000000Z")
-                    long diedAtNanos) {
+                    value = "Why it was not acknowledged.",
+                    example = "not acknowledged in time",
+                    max = GroupEndpoints.REASON_CHARS_MAX)
+            String reason,
+
+            @Property(value = "When it became a dead letter.", example = "2026-11-22T09:00:00.000000000Z")
+            long diedAtNanos) {
         public static Told of(DeadLetter letter, KeyedValue content) {
             return new Told(
                     ReadMessage.of(letter.id().partition(), letter.id().offset(), content),
@@ -104,9 +106,11 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
 
     /** A page of dead letters. */
     public record Page(
-            @Property("The dead letters with their consumer groups.") List<Told> messages,
+            @Property("The dead letters with their consumer groups.")
+            List<Told> messages,
+
             @Property(value = "The cursor of the next page; null on the last page.", example = "7")
-                    Optional<String> nextCursor)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
@@ -119,19 +123,17 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
     @Override
     public BoundLookup<Topics> question(int index) {
         long base = isSpread ? (long) index << NUMBER_BITS : 0;
-        boolean isFull =
-                messages.stream().mapToLong(one -> one.message.size()).sum() >= BYTES_WANTED;
+        boolean isFull = messages.stream().mapToLong(one -> one.message.size()).sum() >= BYTES_WANTED;
         return new Look(
                         wanted.topic,
                         isSpread,
                         unpacker,
                         Math.max(0, cursor - base),
                         isFull ? 0 : wanted.limit - messages.size())
-                .into(
-                        part -> {
-                            messages.addAll(part.messages);
-                            next = part.last.map(number -> Long.toString(base + number));
-                        });
+                .into(part -> {
+                    messages.addAll(part.messages);
+                    next = part.last.map(number -> Long.toString(base + number));
+                });
     }
 
     @Override
@@ -154,26 +156,22 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
                 return new Finding.Found<>(SharedTable.STALE);
             }
             List<DeadLetter> letters = committed.deadLetters.of(topic.get(), after, room + 1);
-            List<Optional<LaneIndex>> indexes =
-                    letters.stream().map(letter -> index(committed, letter.id())).toList();
-            return MessageDecoder.trace(
-                    unpacker,
-                    BYTES_WANTED,
-                    reader -> {
-                        Part part = read(reader, letters, indexes);
-                        return rows -> Lookup.done(found, part);
-                    });
+            List<Optional<LaneIndex>> indexes = letters.stream()
+                    .map(letter -> index(committed, letter.id()))
+                    .toList();
+            return MessageDecoder.trace(unpacker, BYTES_WANTED, reader -> {
+                Part part = read(reader, letters, indexes);
+                return rows -> Lookup.done(found, part);
+            });
         }
 
-        private Part read(
-                MessageDecoder reader,
-                List<DeadLetter> letters,
-                List<Optional<LaneIndex>> indexes) {
+        private Part read(MessageDecoder reader, List<DeadLetter> letters, List<Optional<LaneIndex>> indexes) {
             List<Told> messages = new ArrayList<>();
             for (int i = 0; i < letters.size(); i++) {
                 if (i == room || !add(reader, letters.get(i), indexes.get(i), messages)) {
                     return new Part(
-                            messages, Optional.of(i == 0 ? after : letters.get(i - 1).number()));
+                            messages,
+                            Optional.of(i == 0 ? after : letters.get(i - 1).number()));
                 }
             }
             return new Part(messages, Optional.empty());
@@ -190,18 +188,14 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
 
     /** Adds the message of a dead letter; false if the reader has no room for it. */
     private static boolean add(
-            MessageDecoder reader,
-            DeadLetter letter,
-            Optional<LaneIndex> index,
-            List<Told> messages) {
+            MessageDecoder reader, DeadLetter letter, Optional<LaneIndex> index, List<Told> messages) {
         long offset = letter.id().offset();
-        MessageDecoder.Visitor one =
-                (at, content) -> {
-                    if (at == offset) {
-                        messages.add(Told.of(letter, content));
-                    }
-                    return false;
-                };
+        MessageDecoder.Visitor one = (at, content) -> {
+            if (at == offset) {
+                messages.add(Told.of(letter, content));
+            }
+            return false;
+        };
         return index.isEmpty() || reader.read(index.get(), offset, one) > offset;
     }
 }

@@ -16,24 +16,30 @@ import java.util.TreeMap;
 /** A message as clients of HTTP get it. */
 public record ReadMessage(
         @Property(value = "Its partition.", example = "2") int partition,
-        @Property(value = "Its offset in the partition.", example = "17") long offset,
-        @Property(
-                        name = "time",
-                        value = "The producer's timestamp.",
-                        example = "2026-11-22T09:00:00.000000000Z")
-                long sentAtNanos,
-        @Property(value = "Its key.", example = "anna", type = LongText.class) Optional<String> key,
+
+        @Property(value = "Its offset in the partition.", example = "17")
+        long offset,
+
+        @Property(name = "time", value = "The producer's timestamp.", example = "2026-11-22T09:00:00.000000000Z")
+        long sentAtNanos,
+
+        @Property(value = "Its key.", example = "anna", type = LongText.class)
+        Optional<String> key,
+
         @Property(value = "The message.", example = "paid", type = LongText.class)
-                Optional<String> value,
-        @Property(
-                        value = "The message headers.",
-                        example = "{\"a\":\"b\"}",
-                        type = Headers.Type.class)
-                Headers headers,
-        @Property(value = "The bytes of the value.", example = "4") int size,
-        @Property(value = "CRC-32C of these bytes.", example = "1234") long crc,
+        Optional<String> value,
+
+        @Property(value = "The message headers.", example = "{\"a\":\"b\"}", type = Headers.Type.class)
+        Headers headers,
+
+        @Property(value = "The bytes of the value.", example = "4")
+        int size,
+
+        @Property(value = "CRC-32C of these bytes.", example = "1234")
+        long crc,
+
         @Property(value = "The encoding of a binary key and value.", omitted = true)
-                Optional<Encoding> encoding)
+        Optional<Encoding> encoding)
         implements RecordDocument {
     private static final long CRC_BITS = 0xFFFF_FFFFL;
 
@@ -41,9 +47,8 @@ public record ReadMessage(
         byte[] value = content.value().map(ReadMessage::bytes).orElse(new byte[0]);
         Optional<String> text = content.value().flatMap(ReadMessage::text);
         Optional<String> key = content.key().flatMap(ReadMessage::text);
-        boolean isText =
-                text.isPresent() == content.value().isPresent()
-                        && key.isPresent() == content.key().isPresent();
+        boolean isText = text.isPresent() == content.value().isPresent()
+                && key.isPresent() == content.key().isPresent();
         return new ReadMessage(
                 partition,
                 offset,

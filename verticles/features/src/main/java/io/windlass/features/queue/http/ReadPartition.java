@@ -54,16 +54,10 @@ public final class ReadPartition implements Question<Topics> {
         if (from.isEmpty() && request.sinceAtNanos().isPresent()) {
             return findTime(committed, lane, now);
         }
-        long first =
-                from.orElseGet(
-                        () ->
-                                OffsetType.resolve(
-                                        request.offset().orElse("earliest"),
-                                        lane.start(),
-                                        committed.stableEnd(lane)));
+        long first = from.orElseGet(
+                () -> OffsetType.resolve(request.offset().orElse("earliest"), lane.start(), committed.stableEnd(lane)));
         if (first < lane.start() || first > lane.end()) {
-            return new Finding.Found<>(
-                    first < lane.start() ? expired(lane.start()) : ahead(lane.end()));
+            return new Finding.Found<>(first < lane.start() ? expired(lane.start()) : ahead(lane.end()));
         }
         if (first >= committed.stableEnd(lane)) {
             return found(committed, lane, List.of(), first);
@@ -74,42 +68,33 @@ public final class ReadPartition implements Question<Topics> {
     }
 
     private Finding<Topics> findTime(Topics committed, TopicPartition lane, Moment now) {
-        TimeSearch.Ending then =
-                (rows, hit) -> {
-                    long first = hit.map(TimeSearch.Hit::offset).orElse(committed.stableEnd(lane));
-                    long start = rows.lane(lane.id()).map(TopicPartition::start).orElse(0L);
-                    from = OptionalLong.of(Math.max(first, start));
-                    return ask(rows, now);
-                };
+        TimeSearch.Ending then = (rows, hit) -> {
+            long first = hit.map(TimeSearch.Hit::offset).orElse(committed.stableEnd(lane));
+            long start = rows.lane(lane.id()).map(TopicPartition::start).orElse(0L);
+            from = OptionalLong.of(Math.max(first, start));
+            return ask(rows, now);
+        };
         return new TimeSearch(unpacker, lane.id(), request.sinceMillis(), then).from(committed, 0);
     }
 
-    private Function<Topics, Finding<Topics>> read(
-            MessageDecoder reader, LaneIndex index, long first) {
+    private Function<Topics, Finding<Topics>> read(MessageDecoder reader, LaneIndex index, long first) {
         List<ReadMessage> messages = new ArrayList<>();
-        long next =
-                reader.read(
-                        index,
-                        first,
-                        (offset, content) -> {
-                            if (request.wants(content)) {
-                                messages.add(ReadMessage.of(request.partition(), offset, content));
-                            }
-                            return messages.size() < request.limit();
-                        });
-        return rows ->
-                found(rows, rows.lane(index.lane().id()).orElse(index.lane()), messages, next);
+        long next = reader.read(index, first, (offset, content) -> {
+            if (request.wants(content)) {
+                messages.add(ReadMessage.of(request.partition(), offset, content));
+            }
+            return messages.size() < request.limit();
+        });
+        return rows -> found(rows, rows.lane(index.lane().id()).orElse(index.lane()), messages, next);
     }
 
-    private Finding<Topics> found(
-            Topics committed, TopicPartition lane, List<ReadMessage> messages, long next) {
+    private Finding<Topics> found(Topics committed, TopicPartition lane, List<ReadMessage> messages, long next) {
         Answer answer = Answer.done(new Messages(messages, next, lane.end()));
         if (!messages.isEmpty() || next < committed.stableEnd(lane) || request.waitMs() == 0) {
             return new Finding.Found<>(answer);
         }
         from = OptionalLong.of(next);
-        return new Finding.Awaited<>(
-                committed.arrivals.in(List.of(lane.id())), request.waitNanos(), answer);
+        return new Finding.Awaited<>(committed.arrivals.in(List.of(lane.id())), request.waitNanos(), answer);
     }
 
     private static Finding<Topics> refused(QueueRejection why) {
@@ -117,8 +102,7 @@ public final class ReadPartition implements Question<Topics> {
     }
 
     public static Answer expired(long start) {
-        return Answer.rejected(
-                QueueRejection.OFFSET_EXPIRED, out -> out.number("first_offset", start));
+        return Answer.rejected(QueueRejection.OFFSET_EXPIRED, out -> out.number("first_offset", start));
     }
 
     public static Answer ahead(long end) {

@@ -10,8 +10,7 @@ import java.util.List;
 final class ReceiptsType implements FieldType<List<String>> {
     private static final int CHARS_MAX = 300;
     private static final int COUNT_MAX = 1_000;
-    private static final FieldType<List<String>> TEXTS =
-            FieldTypes.list(FieldTypes.words(CHARS_MAX), COUNT_MAX);
+    private static final FieldType<List<String>> TEXTS = FieldTypes.list(FieldTypes.words(CHARS_MAX), COUNT_MAX);
 
     @Override
     public Read<List<String>> read(String name, Object raw) {
@@ -24,12 +23,10 @@ final class ReceiptsType implements FieldType<List<String>> {
         return out -> {
             out.text("type", "array");
             out.number("maxItems", COUNT_MAX);
-            out.object(
-                    "items",
-                    item -> {
-                        item.text("type", "string");
-                        item.number("maxLength", CHARS_MAX);
-                    });
+            out.object("items", item -> {
+                item.text("type", "string");
+                item.number("maxLength", CHARS_MAX);
+            });
         };
     }
 }

@@ -23,13 +23,14 @@ import java.util.function.IntUnaryOperator;
 /** Messages that a client sends by HTTP. */
 public record SendRequest(
         Topic.Id topic,
+
         @Property(
-                        value =
-                                "The requested acks. The node always applies all: a quorum"
-                                        + " has the messages on disk.",
-                        defaultValue = "all")
-                Acks acks,
-        @Property(value = "The messages.", min = 1, max = 1_000) List<NewMessage> messages) {
+                value = "The requested acks. The node always applies all: a quorum" + " has the messages on disk.",
+                defaultValue = "all")
+        Acks acks,
+
+        @Property(value = "The messages.", min = 1, max = 1_000)
+        List<NewMessage> messages) {
 
     /** Looks up the partition count, which is needed to place keys, and then sends. */
     static Read<Verb.Preparation<Topics>> read(RecordRequest<SendRequest> form, Request request) {
@@ -57,30 +58,19 @@ public record SendRequest(
     private Verb.Preparation<Topics> preparation(List<KeyedValue> contents, long nowNanos) {
         List<FindTopic.Found> found = new ArrayList<>();
         return new Verb.Preparation<>(
-                FindTopic.required(topic, found::add),
-                () -> intent(found.get(0), contents, nowNanos));
+                FindTopic.required(topic, found::add), () -> intent(found.get(0), contents, nowNanos));
     }
 
-    private Verb.Intent<Topics> intent(
-            FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
+    private Verb.Intent<Topics> intent(FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
             Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
             return new Verb.Intent<>(
-                    topic.route(),
-                    new Send(topic, List.of()),
-                    Optional.empty(),
-                    Optional.of(first -> plan));
+                    topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan));
         }
         return new Verb.Intent<>(
                 topic.route(),
-                new Send(
-                        topic,
-                        parts(
-                                contents,
-                                i ->
-                                        messages.get(i)
-                                                .partitionOf(contents.get(i), count, nowNanos))));
+                new Send(topic, parts(contents, i -> messages.get(i).partitionOf(contents.get(i), count, nowNanos))));
     }
 
     /** The batches of the messages; {@code partitionOf} takes the index of one. */
@@ -126,9 +116,7 @@ public record SendRequest(
         }
 
         boolean takes(NewMessage message, KeyedValue content) {
-            return !first.isAlone()
-                    && !message.isAlone()
-                    && bytes + content.bytes() <= LongText.BYTES_MAX;
+            return !first.isAlone() && !message.isAlone() && bytes + content.bytes() <= LongText.BYTES_MAX;
         }
 
         void add(int index, KeyedValue content) {
@@ -140,8 +128,7 @@ public record SendRequest(
         Send.Part made() {
             Optional<Id128> id = first.id();
             long deliverAtNanos = first.deliverAtNanos().orElse(0L);
-            return new Send.Part(
-                    partition, id, deliverAtNanos, indexes, BatchWriter.write(contents));
+            return new Send.Part(partition, id, deliverAtNanos, indexes, BatchWriter.write(contents));
         }
     }
 }

@@ -23,10 +23,8 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
     private final Group.Id id;
     private final List<GroupState.Reader> members = new ArrayList<>();
     private final List<Group.Change> changes = new ArrayList<>();
-    private final Map<Broker.NamedPartition, Optional<String>> owners =
-            new TreeMap<>(Assignment.ORDER);
-    private final Map<Broker.NamedPartition, GroupState.Share> shares =
-            new TreeMap<>(Assignment.ORDER);
+    private final Map<Broker.NamedPartition, Optional<String>> owners = new TreeMap<>(Assignment.ORDER);
+    private final Map<Broker.NamedPartition, GroupState.Share> shares = new TreeMap<>(Assignment.ORDER);
     private boolean exists;
     private boolean isSecondRound;
 
@@ -66,32 +64,17 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
             members.add(new GroupState.Reader(name, member.client()));
             Assignment.assigned(member.assignment())
                     .all()
-                    .forEach(
-                            lane ->
-                                    owners.put(
-                                            lane,
-                                            Optional.of(name)
-                                                    .filter(
-                                                            any ->
-                                                                    Sharing.of(member)
-                                                                            == Sharing
-                                                                                    .PARTITIONS)));
+                    .forEach(lane -> owners.put(
+                            lane, Optional.of(name).filter(any -> Sharing.of(member) == Sharing.PARTITIONS)));
         }
     }
 
     private void add(List<Offsets> all) {
-        all.forEach(
-                one ->
-                        shares.put(
-                                one.lane,
-                                GroupState.Share.of(
-                                        one.lane, one.committed, one.end, owners.get(one.lane))));
+        all.forEach(one ->
+                shares.put(one.lane, GroupState.Share.of(one.lane, one.committed, one.end, owners.get(one.lane))));
     }
 
-    private record Part(
-            List<Group.Change> changes,
-            List<Broker.NamedPartition> lanes,
-            List<GroupMember> members) {}
+    private record Part(List<Group.Change> changes, List<Broker.NamedPartition> lanes, List<GroupMember> members) {}
 
     private record ReadMembers(Group.Id id) implements RowLookup<Topics, Optional<Part>> {
         @Override
@@ -99,12 +82,10 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
             return rows.readers
                     .groups
                     .find(id)
-                    .map(
-                            group ->
-                                    new Part(
-                                            group.changes(),
-                                            rows.readers.lanesOf(group),
-                                            rows.readers.members(group).toList()));
+                    .map(group -> new Part(
+                            group.changes(),
+                            rows.readers.lanesOf(group),
+                            rows.readers.members(group).toList()));
         }
     }
 
@@ -118,13 +99,8 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
             List<Offsets> all = new ArrayList<>();
             for (Broker.NamedPartition name : lanes) {
                 rows.lane(id.tenant(), name)
-                        .ifPresent(
-                                lane ->
-                                        all.add(
-                                                new Offsets(
-                                                        name,
-                                                        rows.readers.progress(group, lane).done(),
-                                                        lane.end())));
+                        .ifPresent(lane -> all.add(new Offsets(
+                                name, rows.readers.progress(group, lane).done(), lane.end())));
             }
             return all;
         }

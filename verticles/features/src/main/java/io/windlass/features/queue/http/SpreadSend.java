@@ -30,25 +30,22 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions)) {
             return new Done<>(Send.noPartition(partitions));
         }
-        List<Id128> ids = request.messages().stream().flatMap(one -> one.id().stream()).toList();
+        List<Id128> ids =
+                request.messages().stream().flatMap(one -> one.id().stream()).toList();
         return ids.isEmpty()
                 ? send(logs, List.of())
                 : new Logs(request.topic().tenant(), logs)
-                        .readAll(
-                                new Send.FindIds(request.topic(), ids, nowNanos),
-                                known -> send(logs, known));
+                        .readAll(new Send.FindIds(request.topic(), ids, nowNanos), known -> send(logs, known));
     }
 
     private Step<Topics> send(int logs, List<Map<Id128, Integer>> known) {
         Map<Id128, Integer> byId = new HashMap<>();
         known.forEach(byId::putAll);
-        List<Integer> chosen =
-                IntStream.range(0, contents.size())
-                        .mapToObj(index -> partitionOf(index, byId))
-                        .toList();
-        IntUnaryOperator logOf =
-                partition ->
-                        request.topic().route().shifted(partition).partition(logs).orElseThrow();
+        List<Integer> chosen = IntStream.range(0, contents.size())
+                .mapToObj(index -> partitionOf(index, byId))
+                .toList();
+        IntUnaryOperator logOf = partition ->
+                request.topic().route().shifted(partition).partition(logs).orElseThrow();
         Map<Integer, List<Send.Part>> byLog = new LinkedHashMap<>();
         for (Send.Part part : request.parts(contents, chosen::get)) {
             byLog.computeIfAbsent(logOf.applyAsInt(part.partition()), none -> new ArrayList<>())
@@ -56,15 +53,10 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         }
         List<Map.Entry<Integer, Send>> sends = new ArrayList<>();
         byLog.forEach((log, parts) -> sends.add(Map.entry(log, new Send(request.topic(), parts))));
-        return new AtomicSend(
-                        logs,
-                        partitions,
-                        sends,
-                        results -> {
-                            List<Document> all =
-                                    Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
-                            return Answer.done(out -> out.list("results", all));
-                        })
+        return new AtomicSend(logs, partitions, sends, results -> {
+                    List<Document> all = Logs.merge(results, chosen.stream().map(logOf::applyAsInt));
+                    return Answer.done(out -> out.list("results", all));
+                })
                 .begin();
     }
 
@@ -72,15 +64,8 @@ record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions
         NewMessage message = request.messages().get(index);
         KeyedValue content = contents.get(index);
         return message.id()
-                .map(
-                        id ->
-                                byId.computeIfAbsent(
-                                        id,
-                                        fresh ->
-                                                message.partitionOf(
-                                                        content,
-                                                        partitions,
-                                                        fresh.high() ^ fresh.low())))
+                .map(id -> byId.computeIfAbsent(
+                        id, fresh -> message.partitionOf(content, partitions, fresh.high() ^ fresh.low())))
                 .orElseGet(() -> message.partitionOf(content, partitions, nowNanos));
     }
 }

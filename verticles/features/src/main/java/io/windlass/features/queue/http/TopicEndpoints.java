@@ -39,8 +39,7 @@ public final class TopicEndpoints {
     public static List<Endpoint<Topics>> all(Unpacker unpacker, boolean spreads) {
         return List.of(
                 change(spreads),
-                get(802, TOPIC, READ, "Describes a topic")
-                        .asks(ShowTopic.class, ConfiguredTopic.class),
+                get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, ConfiguredTopic.class),
                 Endpoints.gathers(
                         get(803, ALL_PATH, READ, "Lists the topics"),
                         ListTopics.class,
@@ -58,10 +57,7 @@ public final class TopicEndpoints {
                         ShowPartitions::gathering),
                 Endpoints.runs(
                         RecordEndpoint.delete(
-                                830,
-                                TOPIC + "/messages",
-                                OPERATE,
-                                "Deletes messages, and keeps the topic"),
+                                830, TOPIC + "/messages", OPERATE, "Deletes messages, and keeps the topic"),
                         PurgeRequest.class,
                         RecordEndpoint.result(PurgeRequest.Purged.class),
                         (purge, request) -> purge.plan(SpreadTopics.of(request::shared))),
@@ -71,8 +67,7 @@ public final class TopicEndpoints {
     }
 
     private static Endpoint<Topics> change(boolean spreads) {
-        RecordRequest<TopicRequest> form =
-                RecordRequest.of(TopicRequest.class, Endpoint.Method.PUT, TOPIC);
+        RecordRequest<TopicRequest> form = RecordRequest.of(TopicRequest.class, Endpoint.Method.PUT, TOPIC);
         return new Endpoint<>(
                 801,
                 Endpoint.Method.PUT,
@@ -84,17 +79,12 @@ public final class TopicEndpoints {
                 new Verb.Run<>(
                         RecordEndpoint.result(ConfiguredTopic.class),
                         List.of(Success.DONE, Success.CREATED),
-                        request ->
-                                Read.good(
-                                        TopicPlans.change(
-                                                TopicRequest.change(form, request),
-                                                spreads,
-                                                request.find(Preconditions.IF_MATCH)))));
+                        request -> Read.good(TopicPlans.change(
+                                TopicRequest.change(form, request), spreads, request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> remove() {
-        RecordRequest<RemoveTopic> form =
-                RecordRequest.of(RemoveTopic.class, Endpoint.Method.DELETE, TOPIC);
+        RecordRequest<RemoveTopic> form = RecordRequest.of(RemoveTopic.class, Endpoint.Method.DELETE, TOPIC);
         return new Endpoint<>(
                 804,
                 Endpoint.Method.DELETE,
@@ -105,17 +95,13 @@ public final class TopicEndpoints {
                 Optional.empty(),
                 new Verb.Submit<>(
                         RecordEndpoint.result(Topic.class),
-                        request ->
-                                Read.good(
-                                        TopicPlans.remove(
-                                                form.read(request),
-                                                request.find(Preconditions.IF_MATCH)))));
+                        request -> Read.good(
+                                TopicPlans.remove(form.read(request), request.find(Preconditions.IF_MATCH)))));
     }
 
     private static Endpoint<Topics> send() {
         String path = TOPIC + "/messages";
-        RecordRequest<SendRequest> form =
-                RecordRequest.of(SendRequest.class, Endpoint.Method.POST, path);
+        RecordRequest<SendRequest> form = RecordRequest.of(SendRequest.class, Endpoint.Method.POST, path);
         return new Endpoint<Topics>(
                         805,
                         Endpoint.Method.POST,
@@ -130,8 +116,7 @@ public final class TopicEndpoints {
 
     private static Endpoint<Topics> read(Unpacker unpacker) {
         String path = TOPIC + "/partitions/{partition}/messages";
-        RecordRequest<ReadRequest> form =
-                RecordRequest.of(ReadRequest.class, Endpoint.Method.GET, path);
+        RecordRequest<ReadRequest> form = RecordRequest.of(ReadRequest.class, Endpoint.Method.GET, path);
         return new Endpoint<>(
                 806,
                 Endpoint.Method.GET,
@@ -140,22 +125,17 @@ public final class TopicEndpoints {
                 "Fetches messages from a partition, with long polling",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Ask<>(
-                        RecordEndpoint.result(Messages.class),
-                        request -> {
-                            ReadRequest wanted = form.read(request);
-                            return Read.good(
-                                    new Verb.Inquiry<>(
-                                            SpreadTopics.of(request::shared)
-                                                    .route(wanted.topic(), wanted.partition()),
-                                            new ReadPartition(wanted, unpacker)));
-                        }));
+                new Verb.Ask<>(RecordEndpoint.result(Messages.class), request -> {
+                    ReadRequest wanted = form.read(request);
+                    return Read.good(new Verb.Inquiry<>(
+                            SpreadTopics.of(request::shared).route(wanted.topic(), wanted.partition()),
+                            new ReadPartition(wanted, unpacker)));
+                }));
     }
 
     private static Endpoint<Topics> live(Unpacker unpacker) {
         String path = TOPIC + "/live";
-        RecordRequest<LiveTopic.Wanted> form =
-                RecordRequest.of(LiveTopic.Wanted.class, Endpoint.Method.GET, path);
+        RecordRequest<LiveTopic.Wanted> form = RecordRequest.of(LiveTopic.Wanted.class, Endpoint.Method.GET, path);
         return new Endpoint<>(
                 814,
                 Endpoint.Method.GET,
@@ -168,7 +148,6 @@ public final class TopicEndpoints {
                         List.of(
                                 RecordEndpoint.result(LiveTopic.Begin.class),
                                 RecordEndpoint.result(LiveTopic.Come.class)),
-                        request ->
-                                Read.good(new LiveTopic(form.read(request), unpacker).watching())));
+                        request -> Read.good(new LiveTopic(form.read(request), unpacker).watching())));
     }
 }

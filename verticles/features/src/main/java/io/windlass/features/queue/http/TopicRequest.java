@@ -20,11 +20,12 @@ import java.util.Optional;
 /** The {@code PUT} of a topic. */
 public record TopicRequest(
         PutTopic terms,
+
         @Property(
-                        value = "Further settings, by Kafka's names; null stands for the default.",
-                        example = "{\"cleanup.policy\":\"compact\"}",
-                        type = ConfigType.class)
-                Optional<TopicConfig> config) {
+                value = "Further settings, by Kafka's names; null stands for the default.",
+                example = "{\"cleanup.policy\":\"compact\"}",
+                type = ConfigType.class)
+        Optional<TopicConfig> config) {
 
     /** The change of the settings that a request names. */
     public static TopicChange change(RecordRequest<TopicRequest> form, Request request) {
@@ -32,29 +33,20 @@ public record TopicRequest(
         Topic.Retention retention = read.terms.retention();
         List<Edit> edits = new ArrayList<>();
         if (form.names(request, "retention_hours")) {
-            edits.add(
-                    Edit.of(TopicSetting.RETENTION_MILLIS.name(), Optional.of(retention.millis())));
+            edits.add(Edit.of(TopicSetting.RETENTION_MILLIS.name(), Optional.of(retention.millis())));
         }
         if (form.names(request, "retention_bytes")) {
             edits.add(Edit.of(TopicSetting.RETENTION_BYTES.name(), retention.retentionBytes()));
         }
         int rounded = edits.size();
         for (TopicConfig.Entry entry : read.config.orElse(TopicConfig.NONE).entries()) {
-            edits.add(
-                    Edit.of(
-                            entry.name(),
-                            Optional.of(entry.value()).filter(value -> !value.isEmpty())));
+            edits.add(Edit.of(entry.name(), Optional.of(entry.value()).filter(value -> !value.isEmpty())));
         }
         // An answer shows a retention that is no whole number of hours in both forms.
         List.copyOf(edits.subList(0, rounded)).stream()
                 .filter(edit -> edits.stream().anyMatch(other -> isRoundedTo(other, edit)))
                 .forEach(edits::remove);
-        return new TopicChange(
-                read.terms.id(),
-                Mode.PUT,
-                read.terms.partitions(),
-                read.terms.maxDeliveries(),
-                edits);
+        return new TopicChange(read.terms.id(), Mode.PUT, read.terms.partitions(), read.terms.maxDeliveries(), edits);
     }
 
     private static boolean isRoundedTo(Edit exact, Edit rounded) {

@@ -107,28 +107,20 @@ final class FetchBatches {
 
     /** Fetches from the logs of the wanted partitions; each gets an equal share of the bytes. */
     static Plan.Step<Topics> fromAll(
-            Logs logs,
-            List<Broker.Wanted> wanted,
-            Broker.FetchLimits limits,
-            Consumer<List<Broker.Found>> receiver) {
+            Logs logs, List<Broker.Wanted> wanted, Broker.FetchLimits limits, Consumer<List<Broker.Found>> receiver) {
         Map<Integer, List<Broker.Wanted>> parts = logs.split(wanted, Broker.Wanted::lane);
         int bytesMax = limits.bytesMax() / Math.max(1, parts.size());
         var share = limits.with(limits.bytesMin(), bytesMax, limits.waitNanos());
         Map<Integer, Fetch> fetches = new TreeMap<>();
         parts.forEach((log, part) -> fetches.put(log, new Fetch(logs.tenant(), part, share)));
-        return Logs.ask(
-                fetches,
-                results -> {
-                    if (results.values().stream().anyMatch(Part::isShort)) {
-                        return fromAll(
-                                logs, wanted, limits.with(0, limits.bytesMax(), 0), receiver);
-                    }
-                    Map<Integer, List<Broker.Found>> found = new TreeMap<>();
-                    results.forEach((log, part) -> found.put(log, part.found));
-                    return Logs.tell(
-                            receiver,
-                            Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane()))));
-                });
+        return Logs.ask(fetches, results -> {
+            if (results.values().stream().anyMatch(Part::isShort)) {
+                return fromAll(logs, wanted, limits.with(0, limits.bytesMax(), 0), receiver);
+            }
+            Map<Integer, List<Broker.Found>> found = new TreeMap<>();
+            results.forEach((log, part) -> found.put(log, part.found));
+            return Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane()))));
+        });
     }
 
     private Finding<Topics> read(Topics committed) {
@@ -136,34 +128,33 @@ final class FetchBatches {
         for (Broker.Wanted one : wanted) {
             Choice choice = choice(committed, one, room);
             choices.add(choice);
-            backlogs +=
-                    choice.index.filter(index -> one.offset() < index.lane().end()).isPresent()
-                            ? 1
-                            : 0;
+            backlogs += choice.index
+                            .filter(index -> one.offset() < index.lane().end())
+                            .isPresent()
+                    ? 1
+                    : 0;
             room -= choice.index.map(LaneIndex::batches).orElse(0);
         }
-        List<LaneIndex> indexes = choices.stream().flatMap(one -> one.index.stream()).toList();
+        List<LaneIndex> indexes =
+                choices.stream().flatMap(one -> one.index.stream()).toList();
 
         if (indexes.stream().anyMatch(LaneIndex::isStored)) {
-            return QueueLog.trace(
-                    log -> {
-                        choices.forEach(choice -> choose(choice, log));
-                        return load(log);
-                    });
+            return QueueLog.trace(log -> {
+                choices.forEach(choice -> choose(choice, log));
+                return load(log);
+            });
         }
         choices.forEach(choice -> choose(choice, QueueLog.NO_NODES));
-        boolean isWaiting =
-                limits.waitNanos() > 0
-                        && bytes < limits.bytesMin()
-                        && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
+        boolean isWaiting = limits.waitNanos() > 0
+                && bytes < limits.bytesMin()
+                && choices.stream().allMatch(one -> one.refusal.isEmpty() && !one.hasMore);
         if (!isWaiting && batches > 0) {
             return QueueLog.trace(this::load);
         }
-        onFound.accept(
-                new Part(
-                        choices.stream().map(choice -> found(choice, List.of())).toList(),
-                        bytes > 0));
-        List<TopicPartition.Id> lanes = indexes.stream().map(index -> index.lane().id()).toList();
+        onFound.accept(new Part(
+                choices.stream().map(choice -> found(choice, List.of())).toList(), bytes > 0));
+        List<TopicPartition.Id> lanes =
+                indexes.stream().map(index -> index.lane().id()).toList();
         return isWaiting
                 ? new Finding.Awaited<>(committed.arrivals.in(lanes), limits.waitNanos(), Logs.DONE)
                 : new Finding.Found<>(Logs.DONE);
@@ -198,28 +189,24 @@ final class FetchBatches {
         int before = bytes;
         int share = limits.bytesMax() / Math.max(1, backlogs);
         choice.hasMore &= index.isPartial();
-        index.walkAll(
-                nodes,
-                offset,
-                place -> {
-                    if (Math.max(offset, place.offset()) >= end) {
-                        choice.hasMore = false;
-                        return false;
-                    }
-                    int after = bytes + (isHidden(place) ? Batch.HEAD : place.bytes());
-                    boolean fits =
-                            after <= limits.bytesMax()
-                                    && after - before <= choice.wanted.bytesMax()
-                                    && (bytes == before || after - before <= share)
-                                    && batches < BATCHES_MAX;
-                    if (!fits && bytes > 0) {
-                        choice.hasMore = true;
-                        return false;
-                    }
-                    bytes = after;
-                    batches++;
-                    return choice.places.add(place);
-                });
+        index.walkAll(nodes, offset, place -> {
+            if (Math.max(offset, place.offset()) >= end) {
+                choice.hasMore = false;
+                return false;
+            }
+            int after = bytes + (isHidden(place) ? Batch.HEAD : place.bytes());
+            boolean fits = after <= limits.bytesMax()
+                    && after - before <= choice.wanted.bytesMax()
+                    && (bytes == before || after - before <= share)
+                    && batches < BATCHES_MAX;
+            if (!fits && bytes > 0) {
+                choice.hasMore = true;
+                return false;
+            }
+            bytes = after;
+            batches++;
+            return choice.places.add(place);
+        });
     }
 
     private boolean isHidden(BatchLocation place) {
@@ -234,10 +221,9 @@ final class FetchBatches {
                 .forEach(read -> read.pieces.addAll(pieces(read.place, log.batch(read.place))));
         List<Broker.Found> found = new ArrayList<>();
         for (List<Load> some : reads) {
-            found.add(
-                    found(
-                            choices.get(found.size()),
-                            some.stream().flatMap(read -> read.pieces.stream()).toList()));
+            found.add(found(
+                    choices.get(found.size()),
+                    some.stream().flatMap(read -> read.pieces.stream()).toList()));
         }
         return rows -> Lookup.done(onFound, new Part(found, false));
     }

@@ -31,21 +31,14 @@ record FindOffsets(Unpacker unpacker, int tenant, List<Broker.TimedOffset> wante
             Consumer<List<Broker.TimedOffset>> receiver) {
         Map<Integer, FindOffsets> questions = new TreeMap<>();
         logs.split(wanted, Broker.TimedOffset::lane)
-                .forEach(
-                        (log, part) ->
-                                questions.put(log, new FindOffsets(unpacker, logs.tenant(), part)));
+                .forEach((log, part) -> questions.put(log, new FindOffsets(unpacker, logs.tenant(), part)));
         return Logs.ask(
                 questions,
-                found ->
-                        Logs.tell(
-                                receiver,
-                                Logs.merge(
-                                        found, wanted.stream().map(one -> logs.of(one.lane())))));
+                found -> Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane())))));
     }
 
     @Override
-    public Finding<Topics> ask(
-            Topics committed, Moment now, Consumer<List<Broker.TimedOffset>> found) {
+    public Finding<Topics> ask(Topics committed, Moment now, Consumer<List<Broker.TimedOffset>> found) {
         if (Logs.areElsewhere(committed, tenant, wanted.stream().map(Broker.TimedOffset::lane))) {
             return new Finding.Found<>(SharedTable.STALE);
         }
@@ -59,41 +52,29 @@ record FindOffsets(Unpacker unpacker, int tenant, List<Broker.TimedOffset> wante
         for (Broker.TimedOffset one : wanted.subList(known.size(), wanted.size())) {
             Optional<TopicPartition> lane = rows.lane(tenant, one.lane());
             if (lane.isEmpty()) {
-                all.add(
-                        new Broker.TimedOffset(
-                                one.lane(),
-                                -1,
-                                -1,
-                                Optional.of(QueueRejection.PARTITION_NOT_FOUND.code())));
+                all.add(new Broker.TimedOffset(
+                        one.lane(), -1, -1, Optional.of(QueueRejection.PARTITION_NOT_FOUND.code())));
             } else if (one.timeMillis() == Broker.EARLIEST || one.timeMillis() == Broker.LATEST) {
-                all.add(
-                        at(
-                                one,
-                                -1,
-                                one.timeMillis() == Broker.EARLIEST
-                                        ? lane.get().start()
-                                        : lane.get().end()));
+                all.add(at(
+                        one,
+                        -1,
+                        one.timeMillis() == Broker.EARLIEST
+                                ? lane.get().start()
+                                : lane.get().end()));
             } else if (one.timeMillis() == Broker.STABLE) {
                 all.add(at(one, -1, rows.stableEnd(lane.get())));
             } else {
-                TimeSearch.Ending then =
-                        (later, hit) -> {
-                            Broker.TimedOffset result =
-                                    hit.map(first -> at(one, first.timeMillis(), first.offset()))
-                                            .orElseGet(() -> at(one, -1, -1));
-                            return rest(
-                                    later,
-                                    Stream.concat(all.stream(), Stream.of(result)).toList(),
-                                    found);
-                        };
+                TimeSearch.Ending then = (later, hit) -> {
+                    Broker.TimedOffset result = hit.map(first -> at(one, first.timeMillis(), first.offset()))
+                            .orElseGet(() -> at(one, -1, -1));
+                    return rest(
+                            later,
+                            Stream.concat(all.stream(), Stream.of(result)).toList(),
+                            found);
+                };
                 return one.timeMillis() == Broker.HIGHEST
                         ? TimeSearch.highest(rows, unpacker, lane.get(), then)
-                        : new TimeSearch(
-                                        unpacker,
-                                        lane.get().id(),
-                                        Math.max(0, one.timeMillis()),
-                                        then)
-                                .from(rows, 0);
+                        : new TimeSearch(unpacker, lane.get().id(), Math.max(0, one.timeMillis()), then).from(rows, 0);
             }
         }
         return Lookup.done(found, all);

@@ -47,8 +47,7 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
                     "the batch has " + sent.size() + " bytes, at most " + Batch.BYTES_MAX + " fit");
         }
         if (!sent.isSound()) {
-            return Read.bad(
-                    BatchException.UNSOUND, "", "the bytes are not a record batch of version 2");
+            return Read.bad(BatchException.UNSOUND, "", "the bytes are not a record batch of version 2");
         }
         try {
             sent.correctMaxTimestamp(RecordBatchReader.check(sent, unpacker));
@@ -61,17 +60,13 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     }
 
     @Override
-    public Plan<Topics> fetch(
-            int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver) {
-        return count ->
-                FetchBatches.fromAll(new Logs(tenant, count, spread()), wanted, limits, receiver);
+    public Plan<Topics> fetch(int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver) {
+        return count -> FetchBatches.fromAll(new Logs(tenant, count, spread()), wanted, limits, receiver);
     }
 
     @Override
-    public Plan<Topics> offsets(
-            int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
-        return count ->
-                FindOffsets.inAll(unpacker, new Logs(tenant, count, spread()), wanted, receiver);
+    public Plan<Topics> offsets(int tenant, List<TimedOffset> wanted, Consumer<List<TimedOffset>> receiver) {
+        return count -> FindOffsets.inAll(unpacker, new Logs(tenant, count, spread()), wanted, receiver);
     }
 
     @Override

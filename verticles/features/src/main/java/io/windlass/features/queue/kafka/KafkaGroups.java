@@ -61,34 +61,25 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
                         joining.isNew(),
                         joining.client(),
                         new GroupMember.Times(
-                                joining.sessionMillis() * NANOS_PER_MILLI,
-                                joining.rebalanceMillis() * NANOS_PER_MILLI),
+                                joining.sessionMillis() * NANOS_PER_MILLI, joining.rebalanceMillis() * NANOS_PER_MILLI),
                         joining.type(),
                         joining.protocols().stream()
-                                .map(
-                                        one ->
-                                                new GroupMember.Protocol(
-                                                        one.name(), Bytes.of(one.metadata())))
+                                .map(one -> new GroupMember.Protocol(one.name(), Bytes.of(one.metadata())))
                                 .toList()));
     }
 
     @Override
-    public Verb.Inquiry<Topics> joined(
-            MemberId member, long waitNanos, Consumer<GroupState> receiver) {
-        return new Verb.Inquiry<>(
-                coordinator(member.group()), new Await(member, true, waitNanos).into(receiver));
+    public Verb.Inquiry<Topics> joined(MemberId member, long waitNanos, Consumer<GroupState> receiver) {
+        return new Verb.Inquiry<>(coordinator(member.group()), new Await(member, true, waitNanos).into(receiver));
     }
 
     @Override
-    public Verb.Inquiry<Topics> assigned(
-            MemberId member, long waitNanos, Consumer<GroupState> receiver) {
-        return new Verb.Inquiry<>(
-                coordinator(member.group()), new Await(member, false, waitNanos).into(receiver));
+    public Verb.Inquiry<Topics> assigned(MemberId member, long waitNanos, Consumer<GroupState> receiver) {
+        return new Verb.Inquiry<>(coordinator(member.group()), new Await(member, false, waitNanos).into(receiver));
     }
 
     /** Waits up to {@code waitNanos} for the end of the join phase, or else for the assignment. */
-    private record Await(MemberId member, boolean isJoining, long waitNanos)
-            implements Lookup<Topics, GroupState> {
+    private record Await(MemberId member, boolean isJoining, long waitNanos) implements Lookup<Topics, GroupState> {
         @Override
         public boolean mayWait() {
             return true;
@@ -99,16 +90,14 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
             Group group = committed.readers.group(id(member.group()));
             Optional<GroupMember> own = committed.readers.member(group, member.id());
             if (own.isEmpty()) {
-                return new Finding.Found<>(
-                        Answer.rejected(committed.readers.stranger(group, member.id())));
+                return new Finding.Found<>(Answer.rejected(committed.readers.stranger(group, member.id())));
             }
             found.accept(state(committed.readers, group));
             // If another rebalance has started meanwhile, reply with the completed generation
             // anyway: the member cannot learn that it must rejoin while it is still waiting.
-            boolean isReady =
-                    isJoining
-                            ? own.get().generation() <= group.state().generation()
-                            : group.state().phase() != Group.Phase.SYNCING;
+            boolean isReady = isJoining
+                    ? own.get().generation() <= group.state().generation()
+                    : group.state().phase() != Group.Phase.SYNCING;
             return isReady
                     ? Lookup.done()
                     : new Finding.Awaited<>(
@@ -128,21 +117,17 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
                 protocol,
                 group.state().leader(),
                 readers.members(group)
-                        .map(
-                                one ->
-                                        new MemberState(
-                                                one.id().member(),
-                                                one.client(),
-                                                one.metadata(protocol).buffer().duplicate(),
-                                                told(one).buffer().duplicate()))
+                        .map(one -> new MemberState(
+                                one.id().member(),
+                                one.client(),
+                                one.metadata(protocol).buffer().duplicate(),
+                                told(one).buffer().duplicate()))
                         .toList());
     }
 
     /** The assignment of a member in the form of Kafka's consumers. */
     private static Bytes told(GroupMember member) {
-        return member.isByHttp()
-                ? Assignment.assigned(member.assignment()).assignment()
-                : member.assignment();
+        return member.isByHttp() ? Assignment.assigned(member.assignment()).assignment() : member.assignment();
     }
 
     @Override
@@ -161,8 +146,7 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     @Override
     public Verb.Intent<Topics> beat(MemberId member) {
         return new Verb.Intent<>(
-                coordinator(member.group()),
-                new Beat(id(member.group()), member.id(), member.generation()));
+                coordinator(member.group()), new Beat(id(member.group()), member.id(), member.generation()));
     }
 
     @Override
@@ -171,9 +155,9 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
-    public Plan<Topics> commit(
-            MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals) {
-        List<SetOffsets.Offset> all = offsets.stream().map(SetOffsets.Offset::of).toList();
+    public Plan<Topics> commit(MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals) {
+        List<SetOffsets.Offset> all =
+                offsets.stream().map(SetOffsets.Offset::of).toList();
         Group.Id group = id(member.group());
         return GroupPlans.commitEach(
                 member.generation() < 0
@@ -184,49 +168,34 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
-    public Plan<Topics> forget(
-            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
+    public Plan<Topics> forget(GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
         return count -> {
             Logs logs = new Logs(group.tenant(), count, spread());
             return logs.lookUp(
                     List.of(id(group)),
                     Group.Id::group,
                     FindGroup::new,
-                    found ->
-                            found.get(0)
-                                    .map(state -> forget(logs, state, lanes, refusals))
-                                    .orElseGet(
-                                            () ->
-                                                    new Plan.Done<>(
-                                                            Answer.rejected(
-                                                                    QueueRejection
-                                                                            .GROUP_NOT_FOUND))));
+                    found -> found.get(0)
+                            .map(state -> forget(logs, state, lanes, refusals))
+                            .orElseGet(() -> new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_NOT_FOUND))));
         };
     }
 
     private static Plan.Step<Topics> forget(
-            Logs logs,
-            GroupState group,
-            List<Broker.NamedPartition> lanes,
-            Consumer<List<Refusal>> refusals) {
+            Logs logs, GroupState group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
         if (!group.members().isEmpty() && !group.type().equals(CONSUMER)) {
             return new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_HAS_MEMBERS));
         }
-        Set<String> read =
-                group.members().stream()
-                        .flatMap(one -> Assignment.topics(Bytes.of(one.metadata())).stream())
-                        .collect(Collectors.toSet());
+        Set<String> read = group.members().stream()
+                .flatMap(one -> Assignment.topics(Bytes.of(one.metadata())).stream())
+                .collect(Collectors.toSet());
         // A subscription is unknown until the group has chosen its protocol.
         boolean isUnknown =
                 group.members().stream().anyMatch(one -> !one.metadata().hasRemaining());
         Map<Boolean, List<Broker.NamedPartition>> byUse =
-                lanes.stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        lane -> isUnknown || read.contains(lane.topic())));
+                lanes.stream().collect(Collectors.partitioningBy(lane -> isUnknown || read.contains(lane.topic())));
         Stream<Refusal> used =
-                byUse.get(true).stream()
-                        .map(lane -> new Refusal(lane, QueueRejection.GROUP_SUBSCRIBED.code()));
+                byUse.get(true).stream().map(lane -> new Refusal(lane, QueueRejection.GROUP_SUBSCRIBED.code()));
         return GroupPlans.forget(
                 logs,
                 new Group.Id(logs.tenant(), group.name()),
@@ -242,8 +211,8 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
             if (lanes.isEmpty()) {
                 return logs.readAll(
                         new GroupPlans.AllCommitted(id(group)),
-                        found ->
-                                Logs.tell(receiver, found.stream().flatMap(List::stream).toList()));
+                        found -> Logs.tell(
+                                receiver, found.stream().flatMap(List::stream).toList()));
             }
             return logs.lookUpLanes(
                     lanes,
@@ -254,26 +223,22 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     @Override
-    public Plan<Topics> groups(
-            int tenant, List<String> names, Consumer<List<GroupState>> receiver) {
+    public Plan<Topics> groups(int tenant, List<String> names, Consumer<List<GroupState>> receiver) {
         if (names.isEmpty()) {
             return count -> allGroups(new Logs(tenant, count), receiver);
         }
 
-        return count ->
-                new Logs(tenant, count)
-                        .lookUp(
-                                names,
-                                name -> name,
-                                name -> new FindGroup(new Group.Id(tenant, name)),
-                                found ->
-                                        Logs.tell(
-                                                receiver,
-                                                found.stream().flatMap(Optional::stream).toList()));
+        return count -> new Logs(tenant, count)
+                .lookUp(
+                        names,
+                        name -> name,
+                        name -> new FindGroup(new Group.Id(tenant, name)),
+                        found -> Logs.tell(
+                                receiver,
+                                found.stream().flatMap(Optional::stream).toList()));
     }
 
-    private record FindCommitted(Group.Id group, Broker.NamedPartition lane)
-            implements RowLookup<Topics, Committed> {
+    private record FindCommitted(Group.Id group, Broker.NamedPartition lane) implements RowLookup<Topics, Committed> {
         @Override
         public Committed read(Topics rows, Moment now) {
             return rows.readers.committed(group, lane);
@@ -299,19 +264,17 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
 
     /** A log also has rows of groups that only read its topics; those are left out. */
     private static Plan.Step<Topics> allGroups(Logs logs, Consumer<List<GroupState>> receiver) {
-        return logs.readAll(
-                new AllGroups(logs.tenant()),
-                found -> {
-                    List<GroupState> all = new ArrayList<>();
-                    for (int log = 0; log < found.size(); log++) {
-                        for (GroupState group : found.get(log)) {
-                            if (logs.of(group.name()) == log) {
-                                all.add(group);
-                            }
-                        }
+        return logs.readAll(new AllGroups(logs.tenant()), found -> {
+            List<GroupState> all = new ArrayList<>();
+            for (int log = 0; log < found.size(); log++) {
+                for (GroupState group : found.get(log)) {
+                    if (logs.of(group.name()) == log) {
+                        all.add(group);
                     }
-                    return Logs.tell(receiver, all);
-                });
+                }
+            }
+            return Logs.tell(receiver, all);
+        });
     }
 
     @Override

@@ -43,77 +43,64 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     }
 
     @Override
-    public Plan<Topics> topics(
-            int tenant, List<String> names, Consumer<List<TopicState>> receiver) {
+    public Plan<Topics> topics(int tenant, List<String> names, Consumer<List<TopicState>> receiver) {
         Function<Stream<ConfiguredTopic>, Plan.Step<Topics>> tell =
                 found -> Logs.tell(receiver, found.map(KafkaTopics::state).toList());
         if (names.isEmpty()) {
-            return count ->
-                    new Logs(tenant, count)
-                            .readAll(
-                                    new AllTopics(tenant),
-                                    found -> tell.apply(found.stream().flatMap(List::stream)));
+            return count -> new Logs(tenant, count)
+                    .readAll(
+                            new AllTopics(tenant),
+                            found -> tell.apply(found.stream().flatMap(List::stream)));
         }
-        return count ->
-                new Logs(tenant, count)
-                        .lookUp(
-                                names,
-                                name -> name,
-                                name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)),
-                                found -> tell.apply(found.stream().flatMap(Optional::stream)));
+        return count -> new Logs(tenant, count)
+                .lookUp(
+                        names,
+                        name -> name,
+                        name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)),
+                        found -> tell.apply(found.stream().flatMap(Optional::stream)));
     }
 
     /** The home of a name never gives a number twice, so both together identify a topic. */
     private static TopicState state(ConfiguredTopic found) {
         Topic topic = found.topic();
-        Id128 id =
-                Hashes.ofTenantText(topic.id().tenant(), topic.id().topic() + " " + topic.number());
+        Id128 id = Hashes.ofTenantText(topic.id().tenant(), topic.id().topic() + " " + topic.number());
         return new TopicState(
-                topic.id().topic(), id, topic.terms().partitions(), found.settings().byName());
+                topic.id().topic(),
+                id,
+                topic.terms().partitions(),
+                found.settings().byName());
     }
 
     @Override
     public Plan<Topics> change(int tenant, Change wanted, boolean isDry) {
-        TopicChange change =
-                new TopicChange(
-                        new Topic.Id(tenant, wanted.topic()),
-                        wanted.mode(),
-                        wanted.partitions(),
-                        Optional.empty(),
-                        wanted.edits());
+        TopicChange change = new TopicChange(
+                new Topic.Id(tenant, wanted.topic()),
+                wanted.mode(),
+                wanted.partitions(),
+                Optional.empty(),
+                wanted.edits());
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spreads);
     }
 
     @Override
     public Plan<Topics> removeTopic(int tenant, String topic) {
         return count ->
-                new Plan.Execute<>(
-                        TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))),
-                        Plan.Done::new);
+                new Plan.Execute<>(TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))), Plan.Done::new);
     }
 
     @Override
     public Plan<Topics> deleteMessages(int tenant, String topic, int partition, long offset) {
-        return count ->
-                new DeleteMessages(
-                                new Topic.Id(tenant, topic),
-                                partition,
-                                offset,
-                                false,
-                                Optional.empty())
-                        .run(spread());
+        return count -> new DeleteMessages(new Topic.Id(tenant, topic), partition, offset, false, Optional.empty())
+                .run(spread());
     }
 
     @Override
     public Plan<Topics> sizes(int tenant, Consumer<List<Size>> receiver) {
-        return count ->
-                new Logs(tenant, count)
-                        .readAll(
-                                new AllSizes(tenant),
-                                found ->
-                                        Logs.tell(
-                                                receiver,
-                                                found.stream().flatMap(List::stream).toList()));
+        return count -> new Logs(tenant, count)
+                .readAll(
+                        new AllSizes(tenant),
+                        found -> Logs.tell(
+                                receiver, found.stream().flatMap(List::stream).toList()));
     }
 
     private record AllSizes(int tenant) implements RowLookup<Topics, List<Size>> {
@@ -122,11 +109,7 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
             List<Size> sizes = new ArrayList<>();
             for (Topic topic : rows.topicsHere(tenant)) {
                 for (TopicPartition lane : rows.lanesHere(topic)) {
-                    sizes.add(
-                            new Size(
-                                    topic.id().topic(),
-                                    lane.id().partition(),
-                                    Math.max(0, lane.bytes())));
+                    sizes.add(new Size(topic.id().topic(), lane.id().partition(), Math.max(0, lane.bytes())));
                 }
             }
             return sizes;

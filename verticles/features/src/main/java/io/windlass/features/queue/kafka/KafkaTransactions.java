@@ -35,54 +35,39 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
 
     @Override
     public Plan<Topics> init(Transactor asker, int timeoutMillis) {
-        return count ->
-                TransactionPlans.init(
-                        logs(asker.tenant(), count),
-                        new CoordinatorCommand.InitTransactions(
-                                id(asker), timeoutMillis, session(asker), -1),
-                        broker.numberProducer(asker.tenant()));
+        return count -> TransactionPlans.init(
+                logs(asker.tenant(), count),
+                new CoordinatorCommand.InitTransactions(id(asker), timeoutMillis, session(asker), -1),
+                broker.numberProducer(asker.tenant()));
     }
 
     @Override
     public Plan<Topics> extend(
-            Transactor transactor,
-            List<Broker.NamedPartition> lanes,
-            Consumer<List<Broker.NamedPartition>> missing) {
-        return count ->
-                TransactionPlans.extend(
-                        logs(transactor.tenant(), count),
-                        id(transactor),
-                        session(transactor),
-                        lanes,
-                        missing,
-                        () -> new Plan.Done<>(Logs.DONE));
+            Transactor transactor, List<Broker.NamedPartition> lanes, Consumer<List<Broker.NamedPartition>> missing) {
+        return count -> TransactionPlans.extend(
+                logs(transactor.tenant(), count),
+                id(transactor),
+                session(transactor),
+                lanes,
+                missing,
+                () -> new Plan.Done<>(Logs.DONE));
     }
 
     @Override
     public Plan<Topics> stage(
-            Transactor transactor,
-            ReaderGroups.MemberId member,
-            List<ReaderGroups.Committed> offsets) {
-        return count ->
-                TransactionPlans.stage(
-                        logs(transactor.tenant(), count),
-                        id(transactor),
-                        session(transactor),
-                        member,
-                        offsets);
+            Transactor transactor, ReaderGroups.MemberId member, List<ReaderGroups.Committed> offsets) {
+        return count -> TransactionPlans.stage(
+                logs(transactor.tenant(), count), id(transactor), session(transactor), member, offsets);
     }
 
     @Override
     public Plan<Topics> end(Transactor transactor, boolean isCommit) {
-        return count ->
-                TransactionPlans.end(
-                        logs(transactor.tenant(), count),
-                        new CoordinatorCommand.EndTransaction(
-                                id(transactor), session(transactor), isCommit));
+        return count -> TransactionPlans.end(
+                logs(transactor.tenant(), count),
+                new CoordinatorCommand.EndTransaction(id(transactor), session(transactor), isCommit));
     }
 
-    private record FindUnstable(Group.Id group)
-            implements RowLookup<Topics, List<Broker.NamedPartition>> {
+    private record FindUnstable(Group.Id group) implements RowLookup<Topics, List<Broker.NamedPartition>> {
         @Override
         public List<Broker.NamedPartition> read(Topics rows, Moment now) {
             return rows.transactions.unstable(group);
@@ -100,32 +85,20 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
             if (lanes.isEmpty()) {
                 return logs.readAll(find, found -> tell(receiver, found));
             }
-            List<Broker.NamedPartition> onePerLog =
-                    logs.split(lanes, lane -> lane).values().stream()
-                            .map(part -> part.get(0))
-                            .toList();
-            return logs.lookUpLanes(
-                    onePerLog, lane -> lane, lane -> find, found -> tell(receiver, found));
+            List<Broker.NamedPartition> onePerLog = logs.split(lanes, lane -> lane).values().stream()
+                    .map(part -> part.get(0))
+                    .toList();
+            return logs.lookUpLanes(onePerLog, lane -> lane, lane -> find, found -> tell(receiver, found));
         };
     }
 
-    private record FindIds(int tenant, Optional<String> name)
-            implements RowLookup<Topics, List<TransactionState>> {
+    private record FindIds(int tenant, Optional<String> name) implements RowLookup<Topics, List<TransactionState>> {
         @Override
         public List<TransactionState> read(Topics rows, Moment now) {
-            Stream<Transaction> found =
-                    name.isPresent()
-                            ? rows
-                                    .transactions
-                                    .ids
-                                    .find(new Transaction.Id(tenant, name.get()))
-                                    .stream()
-                            : rows
-                                    .transactions
-                                    .idsByDueTime
-                                    .between(0, Long.MAX_VALUE, Integer.MAX_VALUE)
-                                    .stream()
-                                    .filter(row -> row.id().tenant() == tenant);
+            Stream<Transaction> found = name.isPresent()
+                    ? rows.transactions.ids.find(new Transaction.Id(tenant, name.get())).stream()
+                    : rows.transactions.idsByDueTime.between(0, Long.MAX_VALUE, Integer.MAX_VALUE).stream()
+                            .filter(row -> row.id().tenant() == tenant);
             return found.map(this::state).toList();
         }
 
@@ -138,31 +111,23 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
                             row.session().epoch()),
                     row.told(),
                     row.timeoutMillis(),
-                    row.phase() == Transaction.Phase.EMPTY
-                            ? -1
-                            : row.beganAtNanos() / BatchLocation.NANOS_PER_MILLI);
+                    row.phase() == Transaction.Phase.EMPTY ? -1 : row.beganAtNanos() / BatchLocation.NANOS_PER_MILLI);
         }
     }
 
     @Override
-    public Plan<Topics> find(
-            int tenant, List<String> names, Consumer<List<TransactionState>> receiver) {
-        return count ->
-                names.isEmpty()
-                        ? logs(tenant, count)
-                                .readAll(
-                                        new FindIds(tenant, Optional.empty()),
-                                        found -> tell(receiver, found))
-                        : logs(tenant, count)
-                                .lookUp(
-                                        names,
-                                        name -> name,
-                                        name -> new FindIds(tenant, Optional.of(name)),
-                                        found -> tell(receiver, found));
+    public Plan<Topics> find(int tenant, List<String> names, Consumer<List<TransactionState>> receiver) {
+        return count -> names.isEmpty()
+                ? logs(tenant, count).readAll(new FindIds(tenant, Optional.empty()), found -> tell(receiver, found))
+                : logs(tenant, count)
+                        .lookUp(
+                                names,
+                                name -> name,
+                                name -> new FindIds(tenant, Optional.of(name)),
+                                found -> tell(receiver, found));
     }
 
-    private record FindWritten(Enlistment.Id id)
-            implements RowLookup<Topics, List<Broker.NamedPartition>> {
+    private record FindWritten(Enlistment.Id id) implements RowLookup<Topics, List<Broker.NamedPartition>> {
         @Override
         public List<Broker.NamedPartition> read(Topics rows, Moment now) {
             return rows.transactions.enlistments.find(id).stream()
@@ -173,13 +138,9 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
     }
 
     @Override
-    public Plan<Topics> partitions(
-            int tenant, long producer, Consumer<List<Broker.NamedPartition>> receiver) {
-        return count ->
-                logs(tenant, count)
-                        .readAll(
-                                new FindWritten(new Enlistment.Id(tenant, producer)),
-                                found -> tell(receiver, found));
+    public Plan<Topics> partitions(int tenant, long producer, Consumer<List<Broker.NamedPartition>> receiver) {
+        return count -> logs(tenant, count)
+                .readAll(new FindWritten(new Enlistment.Id(tenant, producer)), found -> tell(receiver, found));
     }
 
     private static <T> Plan.Step<Topics> tell(Consumer<List<T>> receiver, List<List<T>> parts) {

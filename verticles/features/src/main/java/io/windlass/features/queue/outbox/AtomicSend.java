@@ -25,11 +25,10 @@ import java.util.function.Function;
 
 /** The steps of one request that stores messages in some logs: in all of them, or in none. */
 public final class AtomicSend {
-    private static final Unavailable UNDER_WAY =
-            new Unavailable(
-                    Unavailable.Reason.OUTCOME_UNKNOWN,
-                    "the messages are accepted, and their offsets are not known yet: send the"
-                            + " same request again only if each has a message_id");
+    private static final Unavailable UNDER_WAY = new Unavailable(
+            Unavailable.Reason.OUTCOME_UNKNOWN,
+            "the messages are accepted, and their offsets are not known yet: send the"
+                    + " same request again only if each has a message_id");
 
     private final Topic.Id topic;
     private final int partitions;
@@ -74,11 +73,8 @@ public final class AtomicSend {
         return execute(
                 source,
                 sends.get(0).getValue(),
-                answer ->
-                        new Plan.Done<>(
-                                answer instanceof Answer.Accepted
-                                        ? then.apply(Map.of(source, results(answer)))
-                                        : answer));
+                answer -> new Plan.Done<>(
+                        answer instanceof Answer.Accepted ? then.apply(Map.of(source, results(answer))) : answer));
     }
 
     private Plan.Step<Topics> check() {
@@ -86,37 +82,29 @@ public final class AtomicSend {
             return execute(
                     source,
                     new OutboxCommand.StageParcels(topic, source, home, checked),
-                    answer ->
-                            answer instanceof Answer.Accepted
-                                    ? deliver(answer, checked.iterator())
-                                    : new Plan.Done<>(answer));
+                    answer -> answer instanceof Answer.Accepted
+                            ? deliver(answer, checked.iterator())
+                            : new Plan.Done<>(answer));
         }
         Map.Entry<Integer, Send> next = sends.get(checked.size());
-        return execute(
-                next.getKey(),
-                new CheckParcel(topic, partitions, source),
-                answer -> {
-                    if (!(answer instanceof Answer.Accepted)) {
-                        return new Plan.Done<>(answer);
-                    }
-                    checked.add(
-                            new Checked(
-                                    next.getKey(),
-                                    (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),
-                                    AnswerNumbers.of(answer, CheckParcel.HIGHEST),
-                                    next.getValue()));
-                    return check();
-                });
+        return execute(next.getKey(), new CheckParcel(topic, partitions, source), answer -> {
+            if (!(answer instanceof Answer.Accepted)) {
+                return new Plan.Done<>(answer);
+            }
+            checked.add(new Checked(
+                    next.getKey(),
+                    (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),
+                    AnswerNumbers.of(answer, CheckParcel.HIGHEST),
+                    next.getValue()));
+            return check();
+        });
     }
 
     /** A log that fails does not hold up the others. */
     private Plan.Step<Topics> deliver(Answer staged, Iterator<Checked> rest) {
         if (!rest.hasNext()) {
             Answer answer = results.size() == sends.size() ? then.apply(results) : UNDER_WAY;
-            return execute(
-                    source,
-                    new OutboxCommand.ConfirmParcels(delivered),
-                    any -> new Plan.Done<>(answer));
+            return execute(source, new OutboxCommand.ConfirmParcels(delivered), any -> new Plan.Done<>(answer));
         }
         Checked next = rest.next();
         long number = AnswerNumbers.of(staged, ParcelsStaged.NUMBER + next.log());
@@ -139,22 +127,19 @@ public final class AtomicSend {
                 });
     }
 
-    private Plan.Step<Topics> execute(
-            int log, QueueCommand command, Function<Answer, Plan.Step<Topics>> next) {
+    private Plan.Step<Topics> execute(int log, QueueCommand command, Function<Answer, Plan.Step<Topics>> next) {
         return new Plan.Execute<>(new Verb.Intent<>(route(topic, log, home), command), next);
     }
 
     private static List<Document> results(Answer answer) {
         List<Document> all = new ArrayList<>();
         if (answer instanceof Answer.Accepted accepted) {
-            accepted.document()
-                    .write(
-                            new PartialWriter() {
-                                @Override
-                                public void list(String name, List<? extends Document> values) {
-                                    all.addAll(values);
-                                }
-                            });
+            accepted.document().write(new PartialWriter() {
+                @Override
+                public void list(String name, List<? extends Document> values) {
+                    all.addAll(values);
+                }
+            });
         }
         return all;
     }

@@ -42,12 +42,10 @@ public sealed interface OutboxCommand extends QueueCommand {
             }
             int number = found.get().number();
             long highest = state.outbox.highestFrom(source);
-            return Outcome.answered(
-                    Answer.done(
-                            out -> {
-                                out.number(TOPIC_NUMBER, number);
-                                out.number(HIGHEST, highest);
-                            }));
+            return Outcome.answered(Answer.done(out -> {
+                out.number(TOPIC_NUMBER, number);
+                out.number(HIGHEST, highest);
+            }));
         }
     }
 
@@ -60,8 +58,7 @@ public sealed interface OutboxCommand extends QueueCommand {
 
     /** Accepts a whole request, or refuses it. */
     @Message(value = 0x0851, format = 3)
-    record StageParcels(Topic.Id topic, int source, int home, List<Checked> parcels)
-            implements OutboxCommand {
+    record StageParcels(Topic.Id topic, int source, int home, List<Checked> parcels) implements OutboxCommand {
         @Override
         public int bytes() {
             return parcels.stream().mapToInt(one -> one.send.bytes()).sum();
@@ -107,15 +104,13 @@ public sealed interface OutboxCommand extends QueueCommand {
 
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
-            Optional<Topic> found =
-                    state.topics.find(send.topic()).filter(one -> one.number() == topicNumber);
+            Optional<Topic> found = state.topics.find(send.topic()).filter(one -> one.number() == topicNumber);
             if (found.isEmpty() || state.outbox.hasReceived(serial)) {
                 return Outcome.answered(Logs.DONE);
             }
             Outcome<Topics> stored = send.store(state, found.get(), moment);
             return stored instanceof Outcome.Logged<Topics> logged
-                    ? logged.behind(
-                            new OutboxEvent.ParcelReceived(new ReceiveParcel(serial, confirmed)))
+                    ? logged.behind(new OutboxEvent.ParcelReceived(new ReceiveParcel(serial, confirmed)))
                     : stored;
         }
     }
@@ -133,8 +128,7 @@ public sealed interface OutboxCommand extends QueueCommand {
 
     /** Removes parcels that were delivered. Sent possibly more than once. */
     @Message(value = 0x0853, format = 3)
-    record ConfirmParcels(List<SendOutbox.Serial> serials)
-            implements OutboxCommand, FreeingCommand {
+    record ConfirmParcels(List<SendOutbox.Serial> serials) implements OutboxCommand, FreeingCommand {
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
             return serials.stream().anyMatch(state.outbox::has)

@@ -46,15 +46,15 @@ public sealed interface OutboxEvent extends QueueEvent {
 
         @Override
         public Answer answer(Topics state, Moment moment) {
-            List<SendOutbox.Outgoing> all =
-                    cause.parcels().stream().map(one -> state.outbox.to(one.log())).toList();
-            return Answer.done(
-                    out -> {
-                        for (SendOutbox.Outgoing one : all) {
-                            out.number(NUMBER + one.log(), one.last());
-                            out.number(CONFIRMED + one.log(), one.confirmed());
-                        }
-                    });
+            List<SendOutbox.Outgoing> all = cause.parcels().stream()
+                    .map(one -> state.outbox.to(one.log()))
+                    .toList();
+            return Answer.done(out -> {
+                for (SendOutbox.Outgoing one : all) {
+                    out.number(NUMBER + one.log(), one.last());
+                    out.number(CONFIRMED + one.log(), one.confirmed());
+                }
+            });
         }
     }
 

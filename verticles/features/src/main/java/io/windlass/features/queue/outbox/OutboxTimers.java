@@ -19,7 +19,8 @@ public final class OutboxTimers {
     /** For each log and round of errands; a parcel has up to 2 MB. */
     private static final int PARCELS_MAX = 4;
 
-    private static final MessageType<Send> SEND = MessageTypes.<Send>of(Send.class).get(0);
+    private static final MessageType<Send> SEND =
+            MessageTypes.<Send>of(Send.class).get(0);
 
     private OutboxTimers() {}
 

@@ -30,8 +30,7 @@ import java.util.TreeMap;
 public record Assignment(Map<String, List<Integer>> byTopic) {
     public static final Assignment NONE = new Assignment(Map.of());
     public static final Comparator<Broker.NamedPartition> ORDER =
-            Comparator.comparing(Broker.NamedPartition::topic)
-                    .thenComparingInt(Broker.NamedPartition::partition);
+            Comparator.comparing(Broker.NamedPartition::topic).thenComparingInt(Broker.NamedPartition::partition);
 
     private static final int TOPIC_BYTES_MAX = 249;
     private static final int COUNT_MAX = 100_000;
@@ -47,15 +46,13 @@ public record Assignment(Map<String, List<Integer>> byTopic) {
 
     public Bytes assignment() {
         int lanes = byTopic.values().stream().mapToInt(List::size).sum();
-        ByteBuffer out =
-                ByteBuffer.allocate(10 + byTopic.size() * (6 + TOPIC_BYTES_MAX) + 4 * lanes);
+        ByteBuffer out = ByteBuffer.allocate(10 + byTopic.size() * (6 + TOPIC_BYTES_MAX) + 4 * lanes);
         out.putShort((short) 0).putInt(byTopic.size());
-        byTopic.forEach(
-                (topic, partitions) -> {
-                    put(topic, out);
-                    out.putInt(partitions.size());
-                    partitions.forEach(out::putInt);
-                });
+        byTopic.forEach((topic, partitions) -> {
+            put(topic, out);
+            out.putInt(partitions.size());
+            partitions.forEach(out::putInt);
+        });
         return Bytes.of(out.putInt(-1).flip());
     }
 
@@ -64,14 +61,13 @@ public record Assignment(Map<String, List<Integer>> byTopic) {
         int bits = byTopic.size() * (6 + TOPIC_BYTES_MAX + Topic.PARTITIONS_MAX / Byte.SIZE);
         ByteBuffer out = ByteBuffer.allocate(6 + bits);
         out.putShort(PACKED).putInt(byTopic.size());
-        byTopic.forEach(
-                (topic, partitions) -> {
-                    BitSet set = new BitSet();
-                    partitions.forEach(set::set);
-                    byte[] bytes = set.toByteArray();
-                    put(topic, out);
-                    out.putInt(bytes.length).put(bytes);
-                });
+        byTopic.forEach((topic, partitions) -> {
+            BitSet set = new BitSet();
+            partitions.forEach(set::set);
+            byte[] bytes = set.toByteArray();
+            put(topic, out);
+            out.putInt(bytes.length).put(bytes);
+        });
         return Bytes.of(out.flip());
     }
 
@@ -138,8 +134,7 @@ public record Assignment(Map<String, List<Integer>> byTopic) {
     public List<Broker.NamedPartition> all() {
         List<Broker.NamedPartition> all = new ArrayList<>();
         byTopic.forEach(
-                (topic, partitions) ->
-                        partitions.forEach(one -> all.add(new Broker.NamedPartition(topic, one))));
+                (topic, partitions) -> partitions.forEach(one -> all.add(new Broker.NamedPartition(topic, one))));
         return all.stream().distinct().toList();
     }
 }

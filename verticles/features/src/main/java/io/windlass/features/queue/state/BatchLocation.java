@@ -12,8 +12,7 @@ package io.windlass.features.queue.state;
  * @param tag {@link #PLAIN}, {@link #MARKER}, {@link #ABORTED}, or a higher number that its
  *     transaction had while it was open
  */
-public record BatchLocation(
-        long offset, long sequence, int part, int bytes, long timeNanos, int tag) {
+public record BatchLocation(long offset, long sequence, int part, int bytes, long timeNanos, int tag) {
     public static final long NANOS_PER_MILLI = 1_000_000;
 
     static final int PLAIN = 0;

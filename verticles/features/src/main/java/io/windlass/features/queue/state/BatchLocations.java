@@ -63,8 +63,7 @@ record BatchLocations(ByteBuffer packed) {
         for (int index = holding(offset); index < count(); index++) {
             int at = HEAD + index * SIZE + BYTES;
             if (offset(index) >= offset && packed.getInt(at) >>> TAG_SHIFT == tag) {
-                copy.putInt(
-                        at, (packed.getInt(at) & BYTES_MASK) | BatchLocation.ABORTED << TAG_SHIFT);
+                copy.putInt(at, (packed.getInt(at) & BYTES_MASK) | BatchLocation.ABORTED << TAG_SHIFT);
             }
         }
         return new BatchLocations(copy);

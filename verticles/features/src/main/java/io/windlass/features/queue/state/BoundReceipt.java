@@ -21,8 +21,7 @@ public record BoundReceipt(Receipt receipt, int topic) {
     public static Optional<BoundReceipt> of(String words) {
         Matcher parts = FORM.matcher(words);
         return parts.matches()
-                ? Receipt.of(parts.group(1))
-                        .map(one -> new BoundReceipt(one, Integer.parseInt(parts.group(2))))
+                ? Receipt.of(parts.group(1)).map(one -> new BoundReceipt(one, Integer.parseInt(parts.group(2))))
                 : Receipt.of(words).map(one -> new BoundReceipt(one, ANY));
     }
 
@@ -37,13 +36,11 @@ public record BoundReceipt(Receipt receipt, int topic) {
     /** The receipts that are for the topics which have their names now. */
     public static List<Receipt> current(List<BoundReceipt> all, Topics state, int tenant) {
         return all.stream()
-                .filter(
-                        one ->
-                                one.topic == ANY
-                                        || state.topics
-                                                .find(new Topic.Id(tenant, one.receipt.topic()))
-                                                .filter(found -> found.number() == one.topic)
-                                                .isPresent())
+                .filter(one -> one.topic == ANY
+                        || state.topics
+                                .find(new Topic.Id(tenant, one.receipt.topic()))
+                                .filter(found -> found.number() == one.topic)
+                                .isPresent())
                 .map(BoundReceipt::receipt)
                 .toList();
     }

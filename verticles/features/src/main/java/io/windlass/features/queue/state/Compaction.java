@@ -16,15 +16,10 @@ import io.windlass.kernel.record.RecordTable;
  * @param version the sequence of the newest chunk
  */
 public record Compaction(
-        TopicPartition.Id lane,
-        Pass finished,
-        Pass running,
-        long bytes,
-        long finishedAtNanos,
-        long version) {
-    static final RecordTable<TopicPartition.Id, Compaction> ROWS =
-            RecordTable.of("compactions", TopicPartition.Id.class, Compaction.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+        TopicPartition.Id lane, Pass finished, Pass running, long bytes, long finishedAtNanos, long version) {
+    static final RecordTable<TopicPartition.Id, Compaction> ROWS = RecordTable.of(
+                    "compactions", TopicPartition.Id.class, Compaction.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
 
     /**
      * A pass over a lane.

@@ -21,12 +21,7 @@ public final class Compactions {
      * @param isLast whether it finishes the pass
      */
     public record Extent(
-            long from,
-            BatchLocation next,
-            long goneBytes,
-            long mappedEnd,
-            long tombstoneAtNanos,
-            boolean isLast) {}
+            long from, BatchLocation next, long goneBytes, long mappedEnd, long tombstoneAtNanos, boolean isLast) {}
 
     Compactions(TableSource source, Topics topics) {
         this.rows = Compaction.ROWS.in(source);
@@ -36,27 +31,18 @@ public final class Compactions {
     public Compaction of(TopicPartition lane) {
         return rows.find(lane.id())
                 .map(row -> row.from(lane.start()))
-                .orElseGet(
-                        () ->
-                                new Compaction(
-                                        lane.id(),
-                                        Compaction.Pass.NONE,
-                                        Compaction.Pass.NONE,
-                                        0,
-                                        0,
-                                        0));
+                .orElseGet(() -> new Compaction(lane.id(), Compaction.Pass.NONE, Compaction.Pass.NONE, 0, 0, 0));
     }
 
     /** Puts a chunk, whose batches are at {@code places}, into the index of a lane. */
     public void add(TopicPartition lane, Extent extent, List<BatchLocation> places, Moment moment) {
         Compaction before = of(lane);
         Compaction.Pass old = before.running();
-        Compaction.Pass pass =
-                new Compaction.Pass(
-                        old.exists() ? old.sequence() : moment.sequence(),
-                        extent.next.offset(),
-                        extent.mappedEnd,
-                        Math.min(old.tombstoneAtNanos(), extent.tombstoneAtNanos));
+        Compaction.Pass pass = new Compaction.Pass(
+                old.exists() ? old.sequence() : moment.sequence(),
+                extent.next.offset(),
+                extent.mappedEnd,
+                Math.min(old.tombstoneAtNanos(), extent.tombstoneAtNanos));
         topics.indexes.replace(lane, places, extent.next, extent.goneBytes);
         rows.put(
                 extent.isLast

@@ -52,14 +52,7 @@ public final class ConsumerGroups {
     /** The group with this name, or a new one that is not stored yet. */
     public Group group(Group.Id id) {
         return groups.find(id)
-                .orElseGet(
-                        () ->
-                                new Group(
-                                        id,
-                                        topics.next(Counter.GROUPS),
-                                        Group.State.NEW,
-                                        List.of(),
-                                        List.of()));
+                .orElseGet(() -> new Group(id, topics.next(Counter.GROUPS), Group.State.NEW, List.of(), List.of()));
     }
 
     public void put(Group group) {
@@ -79,11 +72,9 @@ public final class ConsumerGroups {
     public Optional<GroupMember> twin(Group group, String id) {
         Optional<String> instance = ReaderGroups.instance(id);
         return group.members().stream()
-                .filter(
-                        other ->
-                                instance.isPresent()
-                                        && !other.equals(id)
-                                        && ReaderGroups.instance(other).equals(instance))
+                .filter(other -> instance.isPresent()
+                        && !other.equals(id)
+                        && ReaderGroups.instance(other).equals(instance))
                 .flatMap(other -> member(group, other).stream())
                 .filter(other -> !other.isByHttp())
                 .findFirst();
@@ -91,9 +82,7 @@ public final class ConsumerGroups {
 
     /** The refusal of an id that no member has. */
     public QueueRejection stranger(Group group, String id) {
-        return twin(group, id).isPresent()
-                ? QueueRejection.MEMBER_FENCED
-                : QueueRejection.MEMBER_UNKNOWN;
+        return twin(group, id).isPresent() ? QueueRejection.MEMBER_FENCED : QueueRejection.MEMBER_UNKNOWN;
     }
 
     /** Gives a member the place of another, without a rebalance. */
@@ -102,17 +91,15 @@ public final class ConsumerGroups {
         members.remove(new GroupMember.Id(group.number(), old));
         members.put(member);
         Group.State state = group.state();
-        put(
-                group.withMembers(group.members().stream().map(renamed).toList())
-                        .with(
-                                new Group.State(
-                                        state.generation(),
-                                        state.phase(),
-                                        state.type(),
-                                        state.protocol(),
-                                        renamed.apply(state.leader()),
-                                        state.deadlineAtNanos(),
-                                        state.topicChanges())));
+        put(group.withMembers(group.members().stream().map(renamed).toList())
+                .with(new Group.State(
+                        state.generation(),
+                        state.phase(),
+                        state.type(),
+                        state.protocol(),
+                        renamed.apply(state.leader()),
+                        state.deadlineAtNanos(),
+                        state.topicChanges())));
     }
 
     public OpenKeys keys(Progress.Id id) {
@@ -153,12 +140,11 @@ public final class ConsumerGroups {
 
     /** Starts a rebalance, and completes the join phase at once if no member has to rejoin. */
     private void rebalance(Group group, String why, Moment moment) {
-        long patience =
-                members(group)
-                        .filter(member -> !member.isByHttp())
-                        .mapToLong(member -> member.times().rebalanceNanos())
-                        .max()
-                        .orElse(0);
+        long patience = members(group)
+                .filter(member -> !member.isByHttp())
+                .mapToLong(member -> member.times().rebalanceNanos())
+                .max()
+                .orElse(0);
         boolean isBegun = group.state().phase() == Group.Phase.JOINING;
         long deadline = isBegun ? group.state().deadlineAtNanos() : moment.timeNanos() + patience;
         Group joining = group.with(group.state().in(Group.Phase.JOINING, deadline));
@@ -169,7 +155,8 @@ public final class ConsumerGroups {
     void settle(Group group, Moment moment) {
         List<GroupMember> all = members(group).toList();
         int next = group.state().generation() + 1;
-        List<GroupMember> joining = all.stream().filter(member -> !member.isByHttp()).toList();
+        List<GroupMember> joining =
+                all.stream().filter(member -> !member.isByHttp()).toList();
         if (all.isEmpty()) {
             Group.State ended = ended(group, next, Group.Phase.EMPTY, "", "");
             put(group.with(ended.empty(moment.timeNanos())));
@@ -186,11 +173,9 @@ public final class ConsumerGroups {
         }
     }
 
-    private Group.State ended(
-            Group group, int generation, Group.Phase phase, String protocol, String leader) {
+    private Group.State ended(Group group, int generation, Group.Phase phase, String protocol, String leader) {
         String type = leader.isEmpty() ? "" : group.state().type();
-        return new Group.State(
-                generation, phase, type, protocol, leader, Long.MAX_VALUE, topics.changes());
+        return new Group.State(generation, phase, type, protocol, leader, Long.MAX_VALUE, topics.changes());
     }
 
     private void share(Group group, List<GroupMember> all) {
@@ -229,11 +214,8 @@ public final class ConsumerGroups {
             int topic = one.id().topic();
             topics.byNumber
                     .between(topic, topic, 1)
-                    .forEach(
-                            found ->
-                                    lanes.add(
-                                            new Broker.NamedPartition(
-                                                    found.id().topic(), one.id().partition())));
+                    .forEach(found -> lanes.add(new Broker.NamedPartition(
+                            found.id().topic(), one.id().partition())));
         }
         return lanes;
     }
@@ -266,7 +248,8 @@ public final class ConsumerGroups {
      * group has members, so the idle time begins when the messages that it has read have expired.
      */
     public void retain(Group.Id id, TopicPartition.Id lane, Moment moment) {
-        long keepingNanos = topics.lane(lane).map(found -> found.keeping().nanos()).orElse(0L);
+        long keepingNanos =
+                topics.lane(lane).map(found -> found.keeping().nanos()).orElse(0L);
         Group group = group(id);
         Group.State later = group.state().empty(moment.timeNanos() + keepingNanos);
         if (!groups.contains(id) || later.deadlineAtNanos() > group.state().deadlineAtNanos()) {

@@ -4,8 +4,7 @@ import io.windlass.kernel.record.RecordTable;
 
 /** The last number allocated for one {@code kind} of object. */
 public record Counter(int kind, long value) {
-    static final RecordTable<Integer, Counter> ROWS =
-            RecordTable.of("queue-counters", Integer.class, Counter.class);
+    static final RecordTable<Integer, Counter> ROWS = RecordTable.of("queue-counters", Integer.class, Counter.class);
 
     /** Topics. */
     public static final int TOPICS = 1;

@@ -15,16 +15,9 @@ import io.windlass.kernel.record.RecordTable;
  * @param endsAtNanos when this row is deleted; the message has expired by then
  */
 public record DeadLetter(
-        Id id,
-        long number,
-        String group,
-        int deliveries,
-        String reason,
-        long diedAtNanos,
-        long endsAtNanos) {
-    static final RecordTable<Id, DeadLetter> ROWS =
-            RecordTable.of("dead-letters", Id.class, DeadLetter.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+        Id id, long number, String group, int deliveries, String reason, long diedAtNanos, long endsAtNanos) {
+    static final RecordTable<Id, DeadLetter> ROWS = RecordTable.of("dead-letters", Id.class, DeadLetter.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     private static final int NUMBER_BITS = 32;
     private static final long NUMBERS = (1L << NUMBER_BITS) - 1;

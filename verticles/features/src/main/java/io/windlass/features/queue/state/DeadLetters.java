@@ -30,25 +30,22 @@ public final class DeadLetters {
 
     /** Dead-letters {@code spans} with the consumer's {@code reason}, which may be empty. */
     public void add(Progress from, List<Span> spans, String reason, Moment moment) {
-        long keepingNanos =
-                topics.lane(from.id().lane()).map(lane -> lane.keeping().nanos()).orElse(0L);
+        long keepingNanos = topics.lane(from.id().lane())
+                .map(lane -> lane.keeping().nanos())
+                .orElse(0L);
         for (Span span : spans) {
             for (long offset = span.from(); offset < span.to(); offset++) {
                 int number = topics.next(Counter.DEAD_LETTERS);
                 topics.used(Counter.DEAD_LETTERS, number);
-                all.put(
-                        new DeadLetter(
-                                new DeadLetter.Id(
-                                        from.id().group(),
-                                        from.id().topic(),
-                                        from.id().partition(),
-                                        offset),
-                                number,
-                                from.group(),
-                                span.deliveries(),
-                                reason.isEmpty() ? REFUSAL : reason,
-                                moment.timeNanos(),
-                                moment.timeNanos() + keepingNanos));
+                all.put(new DeadLetter(
+                        new DeadLetter.Id(
+                                from.id().group(), from.id().topic(), from.id().partition(), offset),
+                        number,
+                        from.group(),
+                        span.deliveries(),
+                        reason.isEmpty() ? REFUSAL : reason,
+                        moment.timeNanos(),
+                        moment.timeNanos() + keepingNanos));
             }
         }
     }
@@ -56,8 +53,6 @@ public final class DeadLetters {
     /** Returns a topic's committed dead letters numbered above {@code after}, oldest first. */
     public List<DeadLetter> of(Topic topic, long after, int limit) {
         return byPlace.between(
-                DeadLetter.place(topic.number(), after + 1),
-                DeadLetter.place(topic.number(), -1),
-                limit);
+                DeadLetter.place(topic.number(), after + 1), DeadLetter.place(topic.number(), -1), limit);
     }
 }

@@ -11,23 +11,18 @@ import java.util.Optional;
  *
  * @param span their previous delivery; empty if they are new to the group
  */
-public record DeliverableRange(
-        String topic, TopicPartition.Id lane, long from, long to, Optional<Span> span) {
+public record DeliverableRange(String topic, TopicPartition.Id lane, long from, long to, Optional<Span> span) {
     /** Redeliveries first, the one that was due first at the head; then new messages. */
     public static final Comparator<DeliverableRange> BY_DUE_TIME =
-            Comparator.comparingLong(
-                    one -> one.span.map(Span::visibleAtNanos).orElse(Long.MAX_VALUE));
+            Comparator.comparingLong(one -> one.span.map(Span::visibleAtNanos).orElse(Long.MAX_VALUE));
 
     /** The messages below {@code end} that a group can be given of one lane. */
-    public static List<DeliverableRange> of(
-            String topic, Progress progress, long end, long nowNanos) {
+    public static List<DeliverableRange> of(String topic, Progress progress, long end, long nowNanos) {
         List<DeliverableRange> all = new ArrayList<>();
         TopicPartition.Id lane = progress.id().lane();
         for (Span span : progress.spans()) {
             if (span.isVisible(nowNanos)) {
-                all.add(
-                        new DeliverableRange(
-                                topic, lane, span.from(), span.to(), Optional.of(span)));
+                all.add(new DeliverableRange(topic, lane, span.from(), span.to(), Optional.of(span)));
             }
         }
         if (progress.next() < end && progress.room() > 0) {

@@ -18,11 +18,15 @@ public record Enlistment(
         Id id,
         int epoch,
         long serial,
-        @Property(value = "The lanes.", max = Enlistment.LANES_MAX) List<TopicPartition.Id> lanes,
-        @Property(value = "The offsets.", max = Enlistment.OFFSETS_MAX) List<Progress.Id> offsets,
+
+        @Property(value = "The lanes.", max = Enlistment.LANES_MAX)
+        List<TopicPartition.Id> lanes,
+
+        @Property(value = "The offsets.", max = Enlistment.OFFSETS_MAX)
+        List<Progress.Id> offsets,
+
         long endsAtNanos) {
-    static final RecordTable<Id, Enlistment> ROWS =
-            RecordTable.of("enlistments", Id.class, Enlistment.class);
+    static final RecordTable<Id, Enlistment> ROWS = RecordTable.of("enlistments", Id.class, Enlistment.class);
 
     static final int LANES_MAX = 2_000;
 

@@ -62,9 +62,6 @@ final class EventRanges {
     }
 
     private static EventRange joined(EventRange first, EventRange second) {
-        return new EventRange(
-                first.first(),
-                Math.max(first.last(), second.last()),
-                first.bytes() + second.bytes());
+        return new EventRange(first.first(), Math.max(first.last(), second.last()), first.bytes() + second.bytes());
     }
 }

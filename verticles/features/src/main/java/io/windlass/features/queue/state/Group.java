@@ -29,9 +29,10 @@ public record Group(
         int number,
         State state,
         List<String> members,
-        @Property(value = "The latest rebalances.", max = Group.CHANGES_MAX) List<Change> changes) {
-    static final RecordTable<Id, Group> ROWS =
-            RecordTable.of("reader-groups", Id.class, Group.class);
+
+        @Property(value = "The latest rebalances.", max = Group.CHANGES_MAX)
+        List<Change> changes) {
+    static final RecordTable<Id, Group> ROWS = RecordTable.of("reader-groups", Id.class, Group.class);
 
     static final int CHANGES_MAX = 10;
 
@@ -41,7 +42,9 @@ public record Group(
     /** Identifies a group. */
     public record Id(
             @Tenant int tenant,
-            @Property(value = "The consumer group.", example = "shipping") String group) {
+
+            @Property(value = "The consumer group.", example = "shipping")
+            String group) {
         /** A fixed-size hash of the id, for use in other rows' keys. */
         public Id128 code() {
             return Hashes.ofTenantText(tenant, group);
@@ -109,18 +112,17 @@ public record Group(
     /** A rebalance with its time and reason. */
     public record Change(
             @Property(name = "time", value = "When.", example = "2026-11-22T09:00:00.000000000Z")
-                    long cameAtNanos,
+            long cameAtNanos,
+
             @Property(value = "The reason.", example = "member m1 has come", max = 300)
-                    String why) {}
+            String why) {}
 
     /**
      * Whether the node need not reassign partitions: a Kafka leader does so, or no topic has
      * changed.
      */
     public boolean isShared(Topics topics) {
-        return state.phase != Phase.STABLE
-                || !state.leader.isEmpty()
-                || state.topicChanges == topics.changes();
+        return state.phase != Phase.STABLE || !state.leader.isEmpty() || state.topicChanges == topics.changes();
     }
 
     public Group with(State other) {

@@ -23,8 +23,7 @@ public record GroupMember(
         List<Protocol> protocols,
         Bytes assignment,
         long endsAtNanos) {
-    static final RecordTable<Id, GroupMember> ROWS =
-            RecordTable.of("group-members", Id.class, GroupMember.class);
+    static final RecordTable<Id, GroupMember> ROWS = RecordTable.of("group-members", Id.class, GroupMember.class);
 
     /** The size of a subscription or an assignment that is admitted however full the tables are. */
     public static final int SMALL_BYTES = 1_024;
@@ -53,8 +52,7 @@ public record GroupMember(
     }
 
     public GroupMember with(Bytes other) {
-        return new GroupMember(
-                id, client, isByHttp, times, generation, protocols, other, endsAtNanos);
+        return new GroupMember(id, client, isByHttp, times, generation, protocols, other, endsAtNanos);
     }
 
     /** Whether a third of the session has passed. Only then is a heartbeat logged. */

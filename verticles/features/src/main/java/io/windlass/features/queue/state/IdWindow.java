@@ -11,17 +11,16 @@ import io.windlass.kernel.record.RecordTable;
  * @param turnsLeft the turns until no id is left
  * @param dueAtNanos the time of the next scheduled turn
  */
-public record IdWindow(
-        int topic, int generation, long turnedAtNanos, int turnsLeft, long dueAtNanos) {
-    static final RecordTable<Integer, IdWindow> ROWS =
-            RecordTable.of("id-windows", Integer.class, IdWindow.class);
+public record IdWindow(int topic, int generation, long turnedAtNanos, int turnsLeft, long dueAtNanos) {
+    static final RecordTable<Integer, IdWindow> ROWS = RecordTable.of("id-windows", Integer.class, IdWindow.class);
 
     /** The current generation and the one before it. */
     static final int LIVE = 2;
 
     static IdWindow of(Topic topic, int generation, long turnedAtNanos, int turnsLeft) {
-        long due =
-                turnsLeft == 0 ? Long.MAX_VALUE : turnedAtNanos + topic.terms().retention().nanos();
+        long due = turnsLeft == 0
+                ? Long.MAX_VALUE
+                : turnedAtNanos + topic.terms().retention().nanos();
         return new IdWindow(topic.number(), generation, turnedAtNanos, turnsLeft, due);
     }
 

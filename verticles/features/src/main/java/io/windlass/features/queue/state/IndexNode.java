@@ -27,7 +27,9 @@ public record IndexNode(
         long bytes,
         long lastAtNanos,
         boolean hasDelayed,
-        @Property(value = "The ranges.", max = EventRanges.COUNT_MAX) List<EventRange> ranges) {
+
+        @Property(value = "The ranges.", max = EventRanges.COUNT_MAX)
+        List<EventRange> ranges) {
     /** The number of pages in a node of level 0. */
     public static final int PAGES = 4;
 
@@ -50,12 +52,7 @@ public record IndexNode(
 
         List<BatchLocations> places() {
             return pages.stream()
-                    .map(
-                            page ->
-                                    new BatchLocations(
-                                            page.buffer()
-                                                    .duplicate()
-                                                    .order(ByteOrder.LITTLE_ENDIAN)))
+                    .map(page -> new BatchLocations(page.buffer().duplicate().order(ByteOrder.LITTLE_ENDIAN)))
                     .toList();
         }
     }
@@ -66,17 +63,14 @@ public record IndexNode(
         Content read(IndexNode node);
     }
 
-    static IndexNode ofPlaces(
-            long sequence, List<BatchLocation> places, long end, boolean hasDelayed) {
+    static IndexNode ofPlaces(long sequence, List<BatchLocation> places, long end, boolean hasDelayed) {
         List<EventRange> ranges = new ArrayList<>();
         long previous = 0;
         for (BatchLocation place : places) {
             ranges.add(EventRanges.of(place, previous));
             previous = place.sequence();
         }
-        ranges.add(
-                new EventRange(
-                        sequence, sequence, BYTES + (long) places.size() * BatchLocations.SIZE));
+        ranges.add(new EventRange(sequence, sequence, BYTES + (long) places.size() * BatchLocations.SIZE));
         return new IndexNode(
                 sequence,
                 0,
@@ -107,14 +101,7 @@ public record IndexNode(
     /** Returns a copy that begins with the batch {@code first}, without {@code gone} bytes. */
     IndexNode from(BatchLocation first, long gone) {
         return new IndexNode(
-                sequence,
-                level,
-                first.offset(),
-                end,
-                bytes - gone,
-                lastAtNanos,
-                hasDelayed,
-                rangesFrom(first));
+                sequence, level, first.offset(), end, bytes - gone, lastAtNanos, hasDelayed, rangesFrom(first));
     }
 
     /** The ranges that the batches from {@code first} on need. Delayed ones lie in any order. */

@@ -48,8 +48,7 @@ public final class Indexes {
      */
     public LaneIndex from(TopicPartition lane, long offset, int batches) {
         if (offset >= lane.end()) {
-            return new LaneIndex(
-                    lane, Optional.empty(), List.of(), false, topics.stableEnd(lane), 0);
+            return new LaneIndex(lane, Optional.empty(), List.of(), false, topics.stableEnd(lane), 0);
         }
         List<BatchLocations> some = new ArrayList<>();
         int count = 0;
@@ -117,8 +116,7 @@ public final class Indexes {
     public boolean isStorable(TopicPartition lane) {
         return lane.fullPages() >= IndexNode.PAGES
                 && !lane.keeping().isDeleted()
-                && places(lane, lane.firstPage() + IndexNode.PAGES).offset(0)
-                        <= topics.stableEnd(lane);
+                && places(lane, lane.firstPage() + IndexNode.PAGES).offset(0) <= topics.stableEnd(lane);
     }
 
     /**
@@ -144,22 +142,18 @@ public final class Indexes {
         }
         if (!children.isEmpty()) {
             return Optional.of(
-                    new NewNode(
-                            IndexNode.ofChildren(sequence, children),
-                            new IndexNode.Content(List.of(), children)));
+                    new NewNode(IndexNode.ofChildren(sequence, children), new IndexNode.Content(List.of(), children)));
         }
-        List<BatchLocations> oldest =
-                LongStream.range(0, IndexNode.PAGES)
-                        .mapToObj(page -> places(lane, lane.firstPage() + page))
-                        .toList();
+        List<BatchLocations> oldest = LongStream.range(0, IndexNode.PAGES)
+                .mapToObj(page -> places(lane, lane.firstPage() + page))
+                .toList();
         List<BatchLocation> places = all(oldest);
         long end = places(lane, lane.firstPage() + IndexNode.PAGES).offset(0);
         boolean hasDelayed = places.stream().map(Delayed.Id::of).anyMatch(delayed::contains);
-        List<Bytes> packed = oldest.stream().map(page -> new Bytes(page.packed())).toList();
-        return Optional.of(
-                new NewNode(
-                        IndexNode.ofPlaces(sequence, places, end, hasDelayed),
-                        new IndexNode.Content(packed, List.of())));
+        List<Bytes> packed =
+                oldest.stream().map(page -> new Bytes(page.packed())).toList();
+        return Optional.of(new NewNode(
+                IndexNode.ofPlaces(sequence, places, end, hasDelayed), new IndexNode.Content(packed, List.of())));
     }
 
     /** Replaces pages or roots by the node that holds them. */
@@ -175,9 +169,12 @@ public final class Indexes {
     }
 
     private static StoredIndex begin(TopicPartition lane, List<BatchLocation> places) {
-        int trimmed =
-                (int) places.stream().filter(place -> place.offset() <= lane.start()).count() - 1;
-        long bytes = places.stream().limit(trimmed).mapToLong(BatchLocation::bytes).sum();
+        int trimmed = (int) places.stream()
+                        .filter(place -> place.offset() <= lane.start())
+                        .count()
+                - 1;
+        long bytes =
+                places.stream().limit(trimmed).mapToLong(BatchLocation::bytes).sum();
         return new StoredIndex(lane.id(), places.get(trimmed), bytes, List.of());
     }
 
@@ -187,26 +184,24 @@ public final class Indexes {
                 .orElseThrow()
                 .from(expiry.first(), expiry.bytes())
                 .ifPresentOrElse(stored::put, () -> stored.remove(lane.id()));
-        lanes.put(
-                lane.trimmed(lane.firstPage(), expiry.first().offset(), expiry.bytes())
-                        .with(lane.keeping(), expiry.first()));
+        lanes.put(lane.trimmed(lane.firstPage(), expiry.first().offset(), expiry.bytes())
+                .with(lane.keeping(), expiry.first()));
     }
 
     /** Whether the batch with {@code offset} is in the stored part. */
     public boolean isStored(TopicPartition lane, long offset) {
-        return stored.find(lane.id()).filter(index -> offset < index.newest().end()).isPresent();
+        return stored.find(lane.id())
+                .filter(index -> offset < index.newest().end())
+                .isPresent();
     }
 
     /** The expiry of the whole stored part, if there is one. */
     public Optional<LaneIndex.Expiry> allStored(TopicPartition lane) {
         return stored.find(lane.id())
-                .map(
-                        index ->
-                                new LaneIndex.Expiry(
-                                        places(lane, lane.firstPage()).at(0),
-                                        index.roots().stream().mapToLong(IndexNode::bytes).sum()
-                                                - index.trimmedBytes(),
-                                        topics.compactions.of(lane).version()));
+                .map(index -> new LaneIndex.Expiry(
+                        places(lane, lane.firstPage()).at(0),
+                        index.roots().stream().mapToLong(IndexNode::bytes).sum() - index.trimmedBytes(),
+                        topics.compactions.of(lane).version()));
     }
 
     /** The first offset of the batch in memory that holds {@code offset}. */
@@ -223,18 +218,13 @@ public final class Indexes {
     void replace(TopicPartition lane, List<BatchLocation> places, BatchLocation next, long gone) {
         BatchLocation first = places.get(0);
         IndexNode node = IndexNode.ofPlaces(first.sequence(), places, next.offset(), false);
-        StoredIndex index =
-                stored.find(lane.id())
-                        .orElseGet(() -> new StoredIndex(lane.id(), first, 0, List.of()));
-        StoredIndex changed =
-                first.offset() == lane.start()
-                        ? new StoredIndex(lane.id(), first, 0, index.roots())
-                                .replacing(node, next, gone + index.trimmedBytes())
-                        : index.replacing(node, next, gone);
+        StoredIndex index = stored.find(lane.id()).orElseGet(() -> new StoredIndex(lane.id(), first, 0, List.of()));
+        StoredIndex changed = first.offset() == lane.start()
+                ? new StoredIndex(lane.id(), first, 0, index.roots()).replacing(node, next, gone + index.trimmedBytes())
+                : index.replacing(node, next, gone);
         stored.put(changed);
-        lanes.put(
-                lane.trimmed(dropPages(lane, next.offset()), lane.start(), gone - node.bytes())
-                        .with(lane.keeping(), changed.oldest()));
+        lanes.put(lane.trimmed(dropPages(lane, next.offset()), lane.start(), gone - node.bytes())
+                .with(lane.keeping(), changed.oldest()));
     }
 
     /**
@@ -248,10 +238,9 @@ public final class Indexes {
             if (page == left && all.get(0).offset() < offset) {
                 List<BatchLocation> rest =
                         all.stream().filter(place -> place.offset() >= offset).toList();
-                pages.put(
-                        new IndexPage(
-                                IndexPage.Id.of(lane.id(), page),
-                                BatchLocations.pages(rest).get(0)));
+                pages.put(new IndexPage(
+                        IndexPage.Id.of(lane.id(), page),
+                        BatchLocations.pages(rest).get(0)));
             }
         }
         removePages(lane, left);

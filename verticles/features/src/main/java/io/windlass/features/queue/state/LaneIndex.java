@@ -97,30 +97,23 @@ public final class LaneIndex {
         TopicPartition.Keeping keeping = lane.keeping();
         long all = lane.bytes() + index.trimmedBytes();
         long[] left = {all};
-        Predicate<IndexNode> isGone =
-                node -> {
-                    boolean goes =
-                            keeping.isDeleted()
-                                    || node.end() <= lane.start()
-                                    || node.lastAtNanos() + keeping.nanos() <= nowNanos
-                                    || left[0] - node.bytes() >= keeping.bytes();
-                    left[0] -= goes ? node.bytes() : 0;
-                    return goes;
-                };
+        Predicate<IndexNode> isGone = node -> {
+            boolean goes = keeping.isDeleted()
+                    || node.end() <= lane.start()
+                    || node.lastAtNanos() + keeping.nanos() <= nowNanos
+                    || left[0] - node.bytes() >= keeping.bytes();
+            left[0] -= goes ? node.bytes() : 0;
+            return goes;
+        };
         List<BatchLocation> first = new ArrayList<>();
-        walk(
-                reader,
-                isGone,
-                0,
-                place -> {
-                    boolean goes =
-                            place.offset() < index.newest().end()
-                                    && (place.offset() < index.oldest().offset()
-                                            || place.timeNanos() + keeping.nanos() <= nowNanos
-                                            || left[0] > keeping.bytes());
-                    left[0] -= goes ? place.bytes() : 0;
-                    return goes || !first.add(place);
-                });
+        walk(reader, isGone, 0, place -> {
+            boolean goes = place.offset() < index.newest().end()
+                    && (place.offset() < index.oldest().offset()
+                            || place.timeNanos() + keeping.nanos() <= nowNanos
+                            || left[0] > keeping.bytes());
+            left[0] -= goes ? place.bytes() : 0;
+            return goes || !first.add(place);
+        });
         return new Expiry(first.get(0), all - left[0] - index.trimmedBytes(), version);
     }
 
@@ -129,11 +122,10 @@ public final class LaneIndex {
      */
     public Expiry before(IndexNode.Reader reader, long offset) {
         long[] bytes = {-stored.orElseThrow().trimmedBytes()};
-        Predicate<IndexNode> isGone =
-                node -> {
-                    bytes[0] += node.end() <= offset ? node.bytes() : 0;
-                    return node.end() <= offset;
-                };
+        Predicate<IndexNode> isGone = node -> {
+            bytes[0] += node.end() <= offset ? node.bytes() : 0;
+            return node.end() <= offset;
+        };
         List<BatchLocation> met = new ArrayList<>();
         walk(reader, isGone, 0, place -> place.offset() <= offset && met.add(place));
         BatchLocation first = met.remove(met.size() - 1);
@@ -142,10 +134,7 @@ public final class LaneIndex {
     }
 
     private void walk(
-            IndexNode.Reader reader,
-            Predicate<IndexNode> isSkipped,
-            long offset,
-            Predicate<BatchLocation> visitor) {
+            IndexNode.Reader reader, Predicate<IndexNode> isSkipped, long offset, Predicate<BatchLocation> visitor) {
         Walk walk = new Walk(reader, isSkipped, visitor);
         if (walk.nodes(stored.map(StoredIndex::roots).orElse(List.of()), offset)) {
             walk.pages(pages, offset);
@@ -153,10 +142,7 @@ public final class LaneIndex {
     }
 
     /** A walk in the order of offsets. Its methods return whether it goes on. */
-    private record Walk(
-            IndexNode.Reader reader,
-            Predicate<IndexNode> isSkipped,
-            Predicate<BatchLocation> visitor) {
+    private record Walk(IndexNode.Reader reader, Predicate<IndexNode> isSkipped, Predicate<BatchLocation> visitor) {
         boolean nodes(List<IndexNode> nodes, long offset) {
             for (IndexNode node : nodes) {
                 // The summary of a node says nothing about a part of it.

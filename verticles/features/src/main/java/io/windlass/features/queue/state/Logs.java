@@ -55,7 +55,8 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
     public <T> Map<Integer, List<T>> split(List<T> items, Function<T, Broker.NamedPartition> lane) {
         Map<Integer, List<T>> parts = new TreeMap<>();
         for (T item : items) {
-            parts.computeIfAbsent(of(lane.apply(item)), none -> new ArrayList<>()).add(item);
+            parts.computeIfAbsent(of(lane.apply(item)), none -> new ArrayList<>())
+                    .add(item);
         }
         return parts;
     }
@@ -68,12 +69,7 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
             Function<List<R>, Plan.Step<Topics>> then) {
         return readEach(
                 items.stream()
-                        .map(
-                                item ->
-                                        new Placed<>(
-                                                of(name.apply(item)),
-                                                Optional.empty(),
-                                                reader.apply(item)))
+                        .map(item -> new Placed<>(of(name.apply(item)), Optional.empty(), reader.apply(item)))
                         .toList(),
                 then);
     }
@@ -86,19 +82,14 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
             Function<List<R>, Plan.Step<Topics>> then) {
         return readEach(
                 items.stream()
-                        .map(
-                                item ->
-                                        new Placed<>(
-                                                of(lane.apply(item)),
-                                                Optional.of(lane.apply(item)),
-                                                reader.apply(item)))
+                        .map(item ->
+                                new Placed<>(of(lane.apply(item)), Optional.of(lane.apply(item)), reader.apply(item)))
                         .toList(),
                 then);
     }
 
     /** Reads all logs; the results have the order of the logs. */
-    public <R> Plan.Step<Topics> readAll(
-            RowLookup<Topics, R> reader, Function<List<R>, Plan.Step<Topics>> then) {
+    public <R> Plan.Step<Topics> readAll(RowLookup<Topics, R> reader, Function<List<R>, Plan.Step<Topics>> then) {
         return readEach(
                 IntStream.range(0, count)
                         .mapToObj(log -> new Placed<>(log, Optional.empty(), reader))
@@ -106,8 +97,7 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
                 then);
     }
 
-    private record Placed<R>(
-            int log, Optional<Broker.NamedPartition> lane, RowLookup<Topics, R> reader) {}
+    private record Placed<R>(int log, Optional<Broker.NamedPartition> lane, RowLookup<Topics, R> reader) {}
 
     private record ReadEach<R>(int tenant, List<Placed<R>> all) implements Lookup<Topics, List<R>> {
         @Override
@@ -120,7 +110,8 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
             return areElsewhere(rows, tenant, all.stream().flatMap(one -> one.lane.stream()))
                     ? new Finding.Found<>(SharedTable.STALE)
                     : Lookup.done(
-                            found, all.stream().map(one -> one.reader.read(rows, now)).toList());
+                            found,
+                            all.stream().map(one -> one.reader.read(rows, now)).toList());
         }
     }
 
@@ -128,15 +119,14 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
      * Whether an edge has asked this log for partitions of another, and must be told that it is
      * behind.
      */
-    public static boolean areElsewhere(
-            Topics rows, int tenant, Stream<Broker.NamedPartition> lanes) {
+    public static boolean areElsewhere(Topics rows, int tenant, Stream<Broker.NamedPartition> lanes) {
         return lanes.anyMatch(lane -> rows.spreads.isElsewhere(tenant, lane));
     }
 
-    private <R> Plan.Step<Topics> readEach(
-            List<Placed<R>> all, Function<List<R>, Plan.Step<Topics>> then) {
+    private <R> Plan.Step<Topics> readEach(List<Placed<R>> all, Function<List<R>, Plan.Step<Topics>> then) {
         Map<Integer, List<Placed<R>>> parts = new TreeMap<>();
-        all.forEach(one -> parts.computeIfAbsent(one.log, none -> new ArrayList<>()).add(one));
+        all.forEach(
+                one -> parts.computeIfAbsent(one.log, none -> new ArrayList<>()).add(one));
         Map<Integer, Lookup<Topics, List<R>>> lookups = new TreeMap<>();
         parts.forEach((log, part) -> lookups.put(log, new ReadEach<>(tenant, part)));
         return ask(lookups, found -> then.apply(merge(found, all.stream().map(Placed::log))));
@@ -147,33 +137,23 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
      * the plan.
      */
     public static <R> Plan.Step<Topics> ask(
-            Map<Integer, ? extends Lookup<Topics, R>> lookups,
-            Function<Map<Integer, R>, Plan.Step<Topics>> then) {
+            Map<Integer, ? extends Lookup<Topics, R>> lookups, Function<Map<Integer, R>, Plan.Step<Topics>> then) {
         // Each log has its own slot, because they answer on different threads.
         Map<Integer, List<R>> slots = new TreeMap<>();
         Map<Integer, BoundLookup<Topics>> questions = new TreeMap<>();
-        lookups.forEach(
-                (log, lookup) -> {
-                    List<R> slot = new ArrayList<>();
-                    slots.put(log, slot);
-                    questions.put(
-                            log,
-                            lookup.into(
-                                    result -> {
-                                        slot.clear();
-                                        slot.add(result);
-                                    }));
-                });
-        return new Plan.Ask<>(
-                questions,
-                Plan.ifAccepted(
-                        () -> {
-                            Map<Integer, R> results = new TreeMap<>();
-                            slots.forEach(
-                                    (log, slot) ->
-                                            slot.forEach(result -> results.put(log, result)));
-                            return then.apply(results);
-                        }));
+        lookups.forEach((log, lookup) -> {
+            List<R> slot = new ArrayList<>();
+            slots.put(log, slot);
+            questions.put(log, lookup.into(result -> {
+                slot.clear();
+                slot.add(result);
+            }));
+        });
+        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
+            Map<Integer, R> results = new TreeMap<>();
+            slots.forEach((log, slot) -> slot.forEach(result -> results.put(log, result)));
+            return then.apply(results);
+        }));
     }
 
     /** Undoes a split: takes the next result of each log in {@code order}. */
@@ -197,13 +177,10 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
             return then.apply(answers);
         }
         Map.Entry<Integer, QueueCommand> next = commands.get(answers.size());
-        return new Plan.Submit<>(
-                next.getKey(),
-                next.getValue(),
-                answer -> {
-                    answers.add(answer);
-                    return Plan.ifAccepted(() -> submit(commands, answers, then)).apply(answer);
-                });
+        return new Plan.Submit<>(next.getKey(), next.getValue(), answer -> {
+            answers.add(answer);
+            return Plan.ifAccepted(() -> submit(commands, answers, then)).apply(answer);
+        });
     }
 
     /** Ends a plan by giving its result to a receiver. */

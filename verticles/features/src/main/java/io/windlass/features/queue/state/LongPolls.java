@@ -29,8 +29,8 @@ public final class LongPolls<K, R> implements RecordFollower<R> {
     /** Subscribes to the next change of any row in {@code keys}. */
     public Finding.News in(List<K> keys) {
         return onNews -> {
-            keys.forEach(
-                    id -> waiting.computeIfAbsent(id, none -> new LinkedHashSet<>()).add(onNews));
+            keys.forEach(id ->
+                    waiting.computeIfAbsent(id, none -> new LinkedHashSet<>()).add(onNews));
             return () -> keys.forEach(id -> leave(id, onNews));
         };
     }

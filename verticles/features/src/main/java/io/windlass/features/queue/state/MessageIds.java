@@ -45,13 +45,10 @@ public final class MessageIds {
     /** The use of an id within the retention time. */
     public Optional<UsedId> find(Topic topic, IdWindow window, Id128 id, long nowNanos) {
         Optional<UsedId> found = Optional.empty();
-        for (int age = 0;
-                age < IdWindow.LIVE && age < window.generation() && found.isEmpty();
-                age++) {
+        for (int age = 0; age < IdWindow.LIVE && age < window.generation() && found.isEmpty(); age++) {
             found = used.lookUp(UsedId.key(window.scope(age), id));
         }
-        return found.filter(
-                one -> one.sentAtNanos() + topic.terms().retention().nanos() > nowNanos);
+        return found.filter(one -> one.sentAtNanos() + topic.terms().retention().nanos() > nowNanos);
     }
 
     /** Whether the topic needs a new generation before it takes an id. */
@@ -72,36 +69,18 @@ public final class MessageIds {
     /** Begins a generation. */
     public void turn(Topic topic, long nowNanos) {
         IdWindow before = window(topic).orElseGet(() -> IdWindow.of(topic, 0, 0, 0));
-        windows.put(
-                IdWindow.of(
-                        topic,
-                        before.generation() + 1,
-                        nowNanos,
-                        Math.max(0, before.turnsLeft() - 1)));
+        windows.put(IdWindow.of(topic, before.generation() + 1, nowNanos, Math.max(0, before.turnsLeft() - 1)));
     }
 
     /** Adds an id; false if the topic has no window. */
     public boolean add(Topic topic, Id128 id, int partition, long offset, Moment moment) {
         Optional<IdWindow> found = window(topic);
-        found.ifPresent(
-                window -> {
-                    used.add(
-                            new UsedId(
-                                    window.scope(0),
-                                    id,
-                                    moment.sequence(),
-                                    moment.timeNanos(),
-                                    partition,
-                                    offset));
-                    if (window.turnsLeft() < IdWindow.LIVE) {
-                        windows.put(
-                                IdWindow.of(
-                                        topic,
-                                        window.generation(),
-                                        window.turnedAtNanos(),
-                                        IdWindow.LIVE));
-                    }
-                });
+        found.ifPresent(window -> {
+            used.add(new UsedId(window.scope(0), id, moment.sequence(), moment.timeNanos(), partition, offset));
+            if (window.turnsLeft() < IdWindow.LIVE) {
+                windows.put(IdWindow.of(topic, window.generation(), window.turnedAtNanos(), IdWindow.LIVE));
+            }
+        });
         return found.isPresent();
     }
 
@@ -109,13 +88,7 @@ public final class MessageIds {
     void changed(Topic topic) {
         window(topic)
                 .ifPresent(
-                        one ->
-                                windows.put(
-                                        IdWindow.of(
-                                                topic,
-                                                one.generation(),
-                                                one.turnedAtNanos(),
-                                                one.turnsLeft())));
+                        one -> windows.put(IdWindow.of(topic, one.generation(), one.turnedAtNanos(), one.turnsLeft())));
     }
 
     void removed(Topic topic) {
@@ -126,10 +99,7 @@ public final class MessageIds {
     static Map<String, Set<Long>> live(Cut cut) {
         Set<Long> scopes = new HashSet<>();
         IdWindow.ROWS.forEach(
-                cut,
-                window ->
-                        IntStream.range(0, IdWindow.LIVE)
-                                .forEach(age -> scopes.add(window.scope(age))));
+                cut, window -> IntStream.range(0, IdWindow.LIVE).forEach(age -> scopes.add(window.scope(age))));
         return Map.of(UsedId.ROWS.name(), scopes);
     }
 }

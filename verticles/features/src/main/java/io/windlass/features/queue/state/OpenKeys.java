@@ -18,10 +18,11 @@ import java.util.stream.Stream;
  * Sharing#KEYS}.
  */
 public record OpenKeys(
-        Progress.Id id, @Property(value = "The keys.", max = 2_000) List<Keyed> keys) {
-    static final RecordTable<Progress.Id, OpenKeys> ROWS =
-            RecordTable.of("open-keys", Progress.Id.class, OpenKeys.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+        Progress.Id id,
+        @Property(value = "The keys.", max = 2_000) List<Keyed> keys) {
+    static final RecordTable<Progress.Id, OpenKeys> ROWS = RecordTable.of(
+                    "open-keys", Progress.Id.class, OpenKeys.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     /** The hash of a message without a key, which waits for no other. */
     public static final long NO_KEY = 0;
@@ -66,7 +67,8 @@ public record OpenKeys(
                 .forEach(offset -> taken.add(hashes.getOrDefault(offset, NO_KEY)));
         List<DeliverableRange> free = new ArrayList<>();
         int count = 0;
-        for (Span span : inOrder(progress).filter(one -> one.isVisible(nowNanos)).toList()) {
+        for (Span span :
+                inOrder(progress).filter(one -> one.isVisible(nowNanos)).toList()) {
             long from = -1;
             for (long offset = span.from(); offset < span.to() && count < limit; offset++) {
                 long hash = hashes.getOrDefault(offset, NO_KEY);
@@ -79,9 +81,7 @@ public record OpenKeys(
                 } else {
                     free.remove(free.size() - 1);
                 }
-                free.add(
-                        new DeliverableRange(
-                                topic, id.lane(), from, offset + 1, Optional.of(span)));
+                free.add(new DeliverableRange(topic, id.lane(), from, offset + 1, Optional.of(span)));
                 count++;
             }
         }

@@ -49,13 +49,12 @@ public final class OrphanSearch {
         }
         room = SLICE_ROWS;
         deleted.clear();
-        Orphans found =
-                new Orphans(
-                        slice(topics.sentIds, SentId::id, row -> row.id().topic()),
-                        slice(topics.delayed, Delayed::id, row -> row.lane().topic()),
-                        slice(topics.producers, Producer::id, row -> row.id().topic()),
-                        slice(topics.deadLetters.all, DeadLetter::id, row -> row.id().topic()),
-                        slice(topics.readers.progress, Progress::id, row -> row.id().topic()));
+        Orphans found = new Orphans(
+                slice(topics.sentIds, SentId::id, row -> row.id().topic()),
+                slice(topics.delayed, Delayed::id, row -> row.lane().topic()),
+                slice(topics.producers, Producer::id, row -> row.id().topic()),
+                slice(topics.deadLetters.all, DeadLetter::id, row -> row.id().topic()),
+                slice(topics.readers.progress, Progress::id, row -> row.id().topic()));
         boolean exist = found.exist(topics);
         hasFound |= exist;
         if (room > 0) {

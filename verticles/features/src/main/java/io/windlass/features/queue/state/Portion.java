@@ -9,8 +9,7 @@ import java.util.Optional;
  * @param deliveries how often they were handed out before
  * @param isNew whether they are new to the group
  */
-public record Portion(
-        String topic, TopicPartition.Id lane, long from, long to, int deliveries, boolean isNew) {
+public record Portion(String topic, TopicPartition.Id lane, long from, long to, int deliveries, boolean isNew) {
     /** Its lane. The mirror of a topic in Kafka has no row for it before the first delivery. */
     public Optional<TopicPartition> find(Topics state, Group.Id group) {
         Broker.NamedPartition name = new Broker.NamedPartition(topic, lane.partition());

@@ -14,9 +14,8 @@ import java.util.Optional;
  * @param usedAtNanos the time of the last batch
  */
 public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos) {
-    static final RecordTable<Id, Producer> ROWS =
-            RecordTable.of("queue-producers", Id.class, Producer.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, Producer> ROWS = RecordTable.of("queue-producers", Id.class, Producer.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     /** The maximum number of requests that a producer has in flight. */
     private static final int BATCHES_MAX = 5;
@@ -30,8 +29,7 @@ public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos
     /** Returns the state after {@code batch}. A new epoch discards the earlier batches. */
     static Producer after(Optional<Producer> before, Id id, Batch batch, long offset, long now) {
         List<Counted> all = new ArrayList<>();
-        before.filter(one -> one.epoch == batch.producerEpoch())
-                .ifPresent(one -> all.addAll(one.batches));
+        before.filter(one -> one.epoch == batch.producerEpoch()).ifPresent(one -> all.addAll(one.batches));
         all.add(new Counted(batch.firstNumber(), batch.lastNumber(), offset));
         int first = Math.max(0, all.size() - BATCHES_MAX);
         List<Counted> newest = List.copyOf(all.subList(first, all.size()));
@@ -54,8 +52,6 @@ public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos
         }
         int last = batches.get(batches.size() - 1).last;
         int expected = batch.producerEpoch() > epoch || last == Integer.MAX_VALUE ? 0 : last + 1;
-        return batch.firstNumber() == expected
-                ? Optional.empty()
-                : Optional.of(QueueRejection.MESSAGES_MISSING);
+        return batch.firstNumber() == expected ? Optional.empty() : Optional.of(QueueRejection.MESSAGES_MISSING);
     }
 }

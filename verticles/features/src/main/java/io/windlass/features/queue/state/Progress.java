@@ -22,16 +22,9 @@ import java.util.Optional;
  * @param spans the open (unacknowledged) spans
  */
 public record Progress(
-        Id id,
-        String group,
-        long committed,
-        long next,
-        String note,
-        long deadAtNanos,
-        List<Span> spans) {
-    static final RecordTable<Id, Progress> ROWS =
-            RecordTable.of("group-progress", Id.class, Progress.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+        Id id, String group, long committed, long next, String note, long deadAtNanos, List<Span> spans) {
+    static final RecordTable<Id, Progress> ROWS = RecordTable.of("group-progress", Id.class, Progress.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     /**
      * New messages are delivered only while fewer than this many are unacknowledged. One poll adds
@@ -52,15 +45,13 @@ public record Progress(
 
     /** Creates the progress of a group that starts at {@code offset}. */
     static Progress at(Group.Id group, TopicPartition.Id lane, long offset) {
-        return new Progress(
-                Id.of(group, lane), group.group(), offset, offset, "", Long.MAX_VALUE, List.of());
+        return new Progress(Id.of(group, lane), group.group(), offset, offset, "", Long.MAX_VALUE, List.of());
     }
 
     /** Returns a copy positioned at {@code offset}. Only redriven dead letters stay open. */
     public Progress from(long offset, String otherNote) {
         List<Span> back = spans.stream().filter(Span::isBack).toList();
-        return new Progress(id, group, offset, offset, otherNote, deadAtNanos, back)
-                .with(offset, back);
+        return new Progress(id, group, offset, offset, otherNote, deadAtNanos, back).with(offset, back);
     }
 
     /**
@@ -68,12 +59,10 @@ public record Progress(
      * members by HTTP go on at the end for -1, and otherwise at the start.
      */
     public Progress committing(long offset, String otherNote, TopicPartition lane) {
-        Progress moved =
-                from(offset >= 0 ? offset : offset == -1 ? lane.end() : lane.start(), otherNote);
+        Progress moved = from(offset >= 0 ? offset : offset == -1 ? lane.end() : lane.start(), otherNote);
         return offset >= 0
                 ? moved
-                : new Progress(
-                        id, group, offset, moved.next, otherNote, moved.deadAtNanos, moved.spans);
+                : new Progress(id, group, offset, moved.next, otherNote, moved.deadAtNanos, moved.spans);
     }
 
     /** The committed offset, or the position if a negative one was committed. */
@@ -92,11 +81,10 @@ public record Progress(
         if (spans.stream().noneMatch(span -> span.from() < start) && next >= start) {
             return this;
         }
-        List<Span> left =
-                spans.stream()
-                        .filter(span -> span.to() > start)
-                        .map(span -> span.between(Math.max(start, span.from()), span.to()))
-                        .toList();
+        List<Span> left = spans.stream()
+                .filter(span -> span.to() > start)
+                .map(span -> span.between(Math.max(start, span.from()), span.to()))
+                .toList();
         return with(Math.max(next, start), left);
     }
 

@@ -14,26 +14,13 @@ public enum QueueRejection implements Rejection {
     /** The topic has fewer partitions. */
     PARTITION_NOT_FOUND(1_802, 404, Retry.NEVER, "The topic has no such partition"),
     /** The topic has more partitions already. */
-    PARTITIONS_CANNOT_SHRINK(
-            1_803,
-            409,
-            Retry.NEVER,
-            "The number of partitions cannot decrease: create another topic"),
+    PARTITIONS_CANNOT_SHRINK(1_803, 409, Retry.NEVER, "The number of partitions cannot decrease: create another topic"),
     /** Retention has removed the message. */
-    OFFSET_EXPIRED(
-            1_804,
-            410,
-            Retry.NEVER,
-            "The offset is out of range: retention has deleted the message"),
+    OFFSET_EXPIRED(1_804, 410, Retry.NEVER, "The offset is out of range: retention has deleted the message"),
     /** The offset is beyond the end of the partition. */
-    OFFSET_AHEAD(
-            1_805,
-            422,
-            Retry.NEVER,
-            "The offset is out of range: it is beyond the end of the partition"),
+    OFFSET_AHEAD(1_805, 422, Retry.NEVER, "The offset is out of range: it is beyond the end of the partition"),
     /** Only compaction removes messages of the topic. */
-    TOPIC_ONLY_COMPACTED(
-            1_841, 409, Retry.NEVER, "The topic is only compacted: add delete to cleanup.policy"),
+    TOPIC_ONLY_COMPACTED(1_841, 409, Retry.NEVER, "The topic is only compacted: add delete to cleanup.policy"),
 
     /** A producer with the same id has a newer epoch. */
     PRODUCER_FENCED(1_806, 409, Retry.NEVER, "The producer is fenced by a newer epoch"),
@@ -54,24 +41,18 @@ public enum QueueRejection implements Rejection {
     GROUP_SUBSCRIBED(1_843, 409, Retry.LATER, "A member of the consumer group reads the topic"),
 
     /** The member has no protocol in common with the group. */
-    PROTOCOL_DIFFERS(
-            1_812, 409, Retry.NEVER, "The consumer group uses a different assignment strategy"),
+    PROTOCOL_DIFFERS(1_812, 409, Retry.NEVER, "The consumer group uses a different assignment strategy"),
     /** A rebalance is in progress, and the member must rejoin. */
     GROUP_REBALANCING(1_813, 409, Retry.LATER, "The consumer group is rebalancing"),
     /** The member's generation is stale. */
-    GENERATION_OVER(
-            1_814, 409, Retry.LATER, "The generation is stale: the consumer group has rebalanced"),
+    GENERATION_OVER(1_814, 409, Retry.LATER, "The generation is stale: the consumer group has rebalanced"),
     /** The note beside an offset is longer than 4,096 characters. */
     NOTE_TOO_LARGE(1_815, 422, Retry.NEVER, "The offset metadata is too long"),
     /** The messages were claimed, or the partition reassigned, after they were read. */
     TAKEN_MEANWHILE(1_816, 409, Retry.SAME_ID, "The messages were delivered to another poll"),
 
     /** Two clients poll different topics under one member id, which would rebalance endlessly. */
-    MEMBER_DOUBLED(
-            1_817,
-            409,
-            Retry.NEVER,
-            "Another consumer uses this member id with a different subscription"),
+    MEMBER_DOUBLED(1_817, 409, Retry.NEVER, "Another consumer uses this member id with a different subscription"),
 
     /**
      * A compressed message that was stored with more memory, or unchecked by an earlier version.
@@ -80,26 +61,19 @@ public enum QueueRejection implements Rejection {
             1_818,
             413,
             Retry.NEVER,
-            "The message is too large for HTTP: use a Kafka client,"
-                    + " or raise batches in memory.parts"),
+            "The message is too large for HTTP: use a Kafka client," + " or raise batches in memory.parts"),
     /** Another producer has the transactional id, or none has had it for a week. */
-    PRODUCER_UNKNOWN(
-            1_860, 404, Retry.NEVER, "The producer id does not belong to the transactional id"),
+    PRODUCER_UNKNOWN(1_860, 404, Retry.NEVER, "The producer id does not belong to the transactional id"),
     /** The transaction has not begun, or has ended in another way. */
     TRANSACTION_NOT_OPEN(1_861, 409, Retry.NEVER, "The producer has no open transaction"),
     /** Some logs lack the markers of the last transaction. */
     TRANSACTION_ENDING(1_862, 409, Retry.LATER, "The last transaction is still ending"),
     /** A transaction has too many partitions, or a partition too many transactions. */
-    TRANSACTION_TOO_LARGE(
-            1_863,
-            422,
-            Retry.NEVER,
-            "The transaction is beyond the limits of a partition or a log"),
+    TRANSACTION_TOO_LARGE(1_863, 422, Retry.NEVER, "The transaction is beyond the limits of a partition or a log"),
     /** Compaction could not tell when the message may go. */
     KEY_MISSING(1_864, 422, Retry.NEVER, "The topic is compacted: give each message a key"),
     /** The topic has a lower limit than the node. */
-    BATCH_TOO_LARGE(
-            1_865, 413, Retry.NEVER, "The batch is larger than max.message.bytes of its topic");
+    BATCH_TOO_LARGE(1_865, 413, Retry.NEVER, "The batch is larger than max.message.bytes of its topic");
 
     private final Terms terms;
 

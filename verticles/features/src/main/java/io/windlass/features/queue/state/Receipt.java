@@ -16,12 +16,11 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
     public static Optional<Receipt> of(String words) {
         Matcher parts = FORM.matcher(words);
         return parts.matches()
-                ? Optional.of(
-                        new Receipt(
-                                parts.group(1),
-                                Integer.parseInt(parts.group(2)),
-                                Long.parseLong(parts.group(3)),
-                                Integer.parseInt(parts.group(4))))
+                ? Optional.of(new Receipt(
+                        parts.group(1),
+                        Integer.parseInt(parts.group(2)),
+                        Long.parseLong(parts.group(3)),
+                        Integer.parseInt(parts.group(4))))
                 : Optional.empty();
     }
 
@@ -33,11 +32,7 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
     public Optional<Progress> progress(Topics state, Group group) {
         return state.topics
                 .find(new Topic.Id(group.id().tenant(), topic))
-                .map(
-                        found ->
-                                Progress.Id.of(
-                                        group.id(),
-                                        new TopicPartition.Id(found.number(), partition)))
+                .map(found -> Progress.Id.of(group.id(), new TopicPartition.Id(found.number(), partition)))
                 .flatMap(state.readers.progress::find);
     }
 

@@ -47,44 +47,30 @@ public final class RetainedMessages {
     public RetainedMessages(Cut cut) {
         this.cut = cut;
         Topic.ROWS.forEach(cut, topic -> numbers.put(topic.id(), topic.number()));
-        TopicPartition.ROWS.forEach(
-                cut,
-                lane -> {
-                    if (!lane.keeping().isDeleted()) {
-                        lanes.put(lane.id(), new Retained(lane));
-                    }
-                });
-        Delayed.ROWS.forEach(
-                cut, message -> lane(message.lane()).ifPresent(lane -> delayed.add(message.id())));
+        TopicPartition.ROWS.forEach(cut, lane -> {
+            if (!lane.keeping().isDeleted()) {
+                lanes.put(lane.id(), new Retained(lane));
+            }
+        });
+        Delayed.ROWS.forEach(cut, message -> lane(message.lane()).ifPresent(lane -> delayed.add(message.id())));
         StoredIndex.ROWS.forEach(
                 cut,
-                index ->
-                        lane(index.lane())
-                                .ifPresent(
-                                        lane ->
-                                                lane.hasDelayed =
-                                                        index.roots().stream()
-                                                                .anyMatch(IndexNode::hasDelayed)));
-        Compaction.ROWS.forEach(
-                cut, row -> lane(row.lane()).ifPresent(lane -> lane.compaction = Optional.of(row)));
+                index -> lane(index.lane())
+                        .ifPresent(
+                                lane -> lane.hasDelayed = index.roots().stream().anyMatch(IndexNode::hasDelayed)));
+        Compaction.ROWS.forEach(cut, row -> lane(row.lane()).ifPresent(lane -> lane.compaction = Optional.of(row)));
         forEachIndexed((lane, range) -> lane.since = Math.min(lane.since, range.first()));
     }
 
     /** Passes on ranges that cover the events with retained messages and with their indexes. */
     public void forEachRange(Consumer<EventRange> reader) {
         forEachIndexed((lane, range) -> reader.accept(range));
-        Delayed.ROWS.forEach(
-                cut,
-                message -> {
-                    long sequence = message.id().sequence();
-                    if (delayed.contains(message.id())) {
-                        reader.accept(
-                                new EventRange(
-                                        sequence,
-                                        sequence,
-                                        message.isWaiting() ? message.bytes() : 0));
-                    }
-                });
+        Delayed.ROWS.forEach(cut, message -> {
+            long sequence = message.id().sequence();
+            if (delayed.contains(message.id())) {
+                reader.accept(new EventRange(sequence, sequence, message.isWaiting() ? message.bytes() : 0));
+            }
+        });
     }
 
     /**
@@ -121,24 +107,15 @@ public final class RetainedMessages {
     private void forEachIndexed(BiConsumer<Retained, EventRange> reader) {
         StoredIndex.ROWS.forEach(
                 cut,
-                index ->
-                        lane(index.lane())
-                                .ifPresent(
-                                        lane ->
-                                                index.ranges()
-                                                        .forEach(
-                                                                range ->
-                                                                        reader.accept(
-                                                                                lane, range))));
+                index -> lane(index.lane())
+                        .ifPresent(lane -> index.ranges().forEach(range -> reader.accept(lane, range))));
         IndexPage.ROWS.forEach(
                 cut,
-                page ->
-                        lane(new TopicPartition.Id(page.id().topic(), page.id().partition()))
-                                .ifPresent(lane -> forEachIn(page, lane, reader)));
+                page -> lane(new TopicPartition.Id(page.id().topic(), page.id().partition()))
+                        .ifPresent(lane -> forEachIn(page, lane, reader)));
     }
 
-    private static void forEachIn(
-            IndexPage page, Retained lane, BiConsumer<Retained, EventRange> reader) {
+    private static void forEachIn(IndexPage page, Retained lane, BiConsumer<Retained, EventRange> reader) {
         long previous = 0;
         // After a deletion of messages the lane can start within a batch.
         long first =

@@ -60,8 +60,7 @@ public final class SendOutbox {
      * @param source the index of this log
      * @param home the index of the topic's home
      */
-    public record Parcel(
-            Serial serial, Topic.Id topic, int topicNumber, int source, int home, long timeNanos) {}
+    public record Parcel(Serial serial, Topic.Id topic, int topicNumber, int source, int home, long timeNanos) {}
 
     record Piece(Id id, @Tenant int tenant, Bytes bytes) {
         record Id(Serial parcel, int index) {}
@@ -106,11 +105,10 @@ public final class SendOutbox {
         parcels.put(parcel);
         for (int at = 0; at < content.length; at += PIECE_BYTES) {
             int length = Math.min(PIECE_BYTES, content.length - at);
-            pieces.put(
-                    new Piece(
-                            new Piece.Id(parcel.serial, at / PIECE_BYTES),
-                            parcel.topic.tenant(),
-                            Bytes.of(ByteBuffer.wrap(content, at, length))));
+            pieces.put(new Piece(
+                    new Piece.Id(parcel.serial, at / PIECE_BYTES),
+                    parcel.topic.tenant(),
+                    Bytes.of(ByteBuffer.wrap(content, at, length))));
         }
         Outgoing before = to(parcel.serial.log);
         long number = parcel.serial.number;
@@ -121,10 +119,8 @@ public final class SendOutbox {
     public byte[] content(Serial serial) {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         pieceIds(serial)
-                .forEach(
-                        id ->
-                                all.writeBytes(
-                                        Bytes.array(pieces.find(id).orElseThrow().bytes.buffer())));
+                .forEach(id -> all.writeBytes(
+                        Bytes.array(pieces.find(id).orElseThrow().bytes.buffer())));
         return all.toByteArray();
     }
 
@@ -177,10 +173,7 @@ public final class SendOutbox {
                 .filter(received::contains)
                 .forEach(received::remove);
         received.put(new Received(serial));
-        incoming.put(
-                new Incoming(
-                        serial.log,
-                        Math.max(before.highest, serial.number),
-                        Math.max(before.confirmed, confirmed)));
+        incoming.put(new Incoming(
+                serial.log, Math.max(before.highest, serial.number), Math.max(before.confirmed, confirmed)));
     }
 }

@@ -22,22 +22,15 @@ record SettingValues(String type, String wanted, Function<String, Optional<Strin
     private static final Pattern DECIMAL =
             Pattern.compile("([0-9]{1,20}\\.?|[0-9]{0,20}\\.[0-9]{1,20})([eE]-?[0-9]{1,2})?");
 
-    static final SettingValues FLAG =
-            new SettingValues(
-                    "BOOLEAN",
-                    "true or false",
-                    text ->
-                            Optional.of(text.toLowerCase(Locale.ROOT))
-                                    .filter(List.of("true", "false")::contains));
+    static final SettingValues FLAG = new SettingValues(
+            "BOOLEAN",
+            "true or false",
+            text -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(List.of("true", "false")::contains));
 
-    static final SettingValues RATIO =
-            new SettingValues(
-                    "DOUBLE",
-                    "a number from 0 to 1",
-                    text ->
-                            Optional.of(text)
-                                    .filter(DECIMAL.asMatchPredicate())
-                                    .filter(one -> Double.parseDouble(one) <= 1));
+    static final SettingValues RATIO = new SettingValues(
+            "DOUBLE",
+            "a number from 0 to 1",
+            text -> Optional.of(text).filter(DECIMAL.asMatchPredicate()).filter(one -> Double.parseDouble(one) <= 1));
 
     static SettingValues longs(long min) {
         return whole("LONG", min, Long.MAX_VALUE);
@@ -51,34 +44,27 @@ record SettingValues(String type, String wanted, Function<String, Optional<Strin
         return new SettingValues(
                 type,
                 "a whole number from " + min + " to " + max,
-                text ->
-                        Optional.of(text)
-                                .filter(WHOLE.asMatchPredicate())
-                                .map(BigInteger::new)
-                                .filter(number -> number.bitLength() < Long.SIZE)
-                                .map(BigInteger::longValue)
-                                .filter(number -> number >= min && number <= max)
-                                .map(Object::toString));
+                text -> Optional.of(text)
+                        .filter(WHOLE.asMatchPredicate())
+                        .map(BigInteger::new)
+                        .filter(number -> number.bitLength() < Long.SIZE)
+                        .map(BigInteger::longValue)
+                        .filter(number -> number >= min && number <= max)
+                        .map(Object::toString));
     }
 
     static SettingValues oneOf(String... words) {
         return new SettingValues(
-                "STRING",
-                String.join(" or ", words),
-                text -> Optional.of(text).filter(List.of(words)::contains));
+                "STRING", String.join(" or ", words), text -> Optional.of(text).filter(List.of(words)::contains));
     }
 
     static SettingValues someOf(String... words) {
         return new SettingValues(
                 LIST,
                 String.join(", ", words) + " or both",
-                text ->
-                        Optional.of(items(text))
-                                .filter(
-                                        items ->
-                                                !items.isEmpty()
-                                                        && List.of(words).containsAll(items))
-                                .map(items -> String.join(",", items)));
+                text -> Optional.of(items(text))
+                        .filter(items -> !items.isEmpty() && List.of(words).containsAll(items))
+                        .map(items -> String.join(",", items)));
     }
 
     /** The one value with which a feature of Kafka is off. */

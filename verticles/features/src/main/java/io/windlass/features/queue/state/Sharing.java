@@ -30,10 +30,8 @@ public enum Sharing implements StoredCode {
 
     public static Sharing of(GroupMember member) {
         return Stream.of(values())
-                .filter(
-                        one ->
-                                member.isByHttp()
-                                        && one.protocol().equals(member.protocols().get(0).name()))
+                .filter(one -> member.isByHttp()
+                        && one.protocol().equals(member.protocols().get(0).name()))
                 .findFirst()
                 .orElse(PARTITIONS);
     }

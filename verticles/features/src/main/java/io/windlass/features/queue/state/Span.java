@@ -10,8 +10,7 @@ package io.windlass.features.queue.state;
  * @param isLast whether the timeout dead-letters the messages instead of redelivering them
  * @param isBack whether they are redriven dead letters, which do not hold back the committed offset
  */
-public record Span(
-        long from, long to, int deliveries, long visibleAtNanos, boolean isLast, boolean isBack) {
+public record Span(long from, long to, int deliveries, long visibleAtNanos, boolean isLast, boolean isBack) {
     /** Creates an undelivered span of new or redriven messages. */
     public static Span of(long from, long to, boolean isBack) {
         return new Span(from, to, 0, 0, false, isBack);

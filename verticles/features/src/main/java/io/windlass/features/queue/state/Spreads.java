@@ -38,8 +38,7 @@ public final class Spreads {
     record Share(int topic, int first, int logs) {}
 
     /** The new settings of a topic; empty if it was deleted. */
-    public record Change(
-            int number, Topic.Id id, Optional<Topic.Terms> terms, TopicConfig config) {}
+    public record Change(int number, Topic.Id id, Optional<Topic.Terms> terms, TopicConfig config) {}
 
     Spreads(TableSource source, Topics topics) {
         this.topics = topics;
@@ -69,10 +68,8 @@ public final class Spreads {
         return shares.count() > 0
                 && topics.topics
                         .find(new Topic.Id(tenant, lane.topic()))
-                        .filter(
-                                topic ->
-                                        lane.partition() >= 0
-                                                && lane.partition() < topic.terms().partitions())
+                        .filter(topic -> lane.partition() >= 0
+                                && lane.partition() < topic.terms().partitions())
                         .filter(topic -> !isHere(topic, lane.partition()))
                         .isPresent();
     }
@@ -115,11 +112,8 @@ public final class Spreads {
             before.ifPresent(topics::remove);
             return;
         }
-        Topic topic =
-                new Topic(
-                        change.id,
-                        before.map(Topic::number).orElseGet(() -> topics.next(Counter.TOPICS)),
-                        change.terms.get());
+        Topic topic = new Topic(
+                change.id, before.map(Topic::number).orElseGet(() -> topics.next(Counter.TOPICS)), change.terms.get());
         if (before.isEmpty()) {
             share(topic, Math.floorMod(log - home, logs), logs);
         }
@@ -140,8 +134,7 @@ public final class Spreads {
     public void confirm(int log, int number) {
         topics.used(Counter.COPIED_TO + log, number);
         int all = others().map(this::copiedTo).min().orElseThrow();
-        IntStream.rangeClosed(last(Counter.SPREAD_CHANGES_COPIED) + 1, all)
-                .forEach(changes::remove);
+        IntStream.rangeClosed(last(Counter.SPREAD_CHANGES_COPIED) + 1, all).forEach(changes::remove);
         topics.used(Counter.SPREAD_CHANGES_COPIED, all);
     }
 
@@ -163,8 +156,7 @@ public final class Spreads {
     /** The changes after {@code number} that some log still lacks, in order. */
     public Stream<Change> after(int number) {
         return IntStream.rangeClosed(
-                        Math.max(number, last(Counter.SPREAD_CHANGES_COPIED)) + 1,
-                        last(Counter.SPREAD_CHANGES))
+                        Math.max(number, last(Counter.SPREAD_CHANGES_COPIED)) + 1, last(Counter.SPREAD_CHANGES))
                 .mapToObj(one -> changes.find(one).orElseThrow());
     }
 

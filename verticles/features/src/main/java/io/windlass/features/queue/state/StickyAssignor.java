@@ -17,14 +17,11 @@ final class StickyAssignor {
     /** Starts with an empty assignment for each member. */
     private StickyAssignor(Map<String, List<String>> topicsByMember) {
         this.readers = new TreeMap<>();
-        topicsByMember.forEach(
-                (member, topics) -> {
-                    shares.put(member, new TreeMap<>());
-                    topics.forEach(
-                            topic ->
-                                    readers.computeIfAbsent(topic, none -> new ArrayList<>())
-                                            .add(member));
-                });
+        topicsByMember.forEach((member, topics) -> {
+            shares.put(member, new TreeMap<>());
+            topics.forEach(topic ->
+                    readers.computeIfAbsent(topic, none -> new ArrayList<>()).add(member));
+        });
     }
 
     /**
@@ -35,9 +32,7 @@ final class StickyAssignor {
      * @param before the previous assignments
      */
     static Map<String, Assignment> of(
-            Map<String, List<String>> topics,
-            Map<String, Integer> partitions,
-            Map<String, Assignment> before) {
+            Map<String, List<String>> topics, Map<String, Integer> partitions, Map<String, Assignment> before) {
         StickyAssignor sharing = new StickyAssignor(topics);
         partitions.forEach((topic, count) -> sharing.share(topic, count, before));
         Map<String, Assignment> shares = new TreeMap<>();
@@ -57,28 +52,25 @@ final class StickyAssignor {
         int withMost = count - (most - 1) * members.size();
         for (int partition = 0; partition < count; partition++) {
             int lane = partition;
-            List<Integer> owner =
-                    members.stream()
-                            .filter(one -> has(before, one, topic, lane))
-                            .findFirst()
-                            .map(kept::get)
-                            .orElse(free);
+            List<Integer> owner = members.stream()
+                    .filter(one -> has(before, one, topic, lane))
+                    .findFirst()
+                    .map(kept::get)
+                    .orElse(free);
             long full = kept.values().stream().filter(one -> one.size() >= most).count();
             boolean isFull = owner.size() >= most || (owner.size() == most - 1 && full >= withMost);
             (isFull ? free : owner).add(partition);
         }
         free.forEach(partition -> fewest(members, kept).add(partition));
-        kept.forEach(
-                (member, lanes) -> {
-                    if (!lanes.isEmpty()) {
-                        lanes.sort(Comparator.naturalOrder());
-                        shares.get(member).put(topic, lanes);
-                    }
-                });
+        kept.forEach((member, lanes) -> {
+            if (!lanes.isEmpty()) {
+                lanes.sort(Comparator.naturalOrder());
+                shares.get(member).put(topic, lanes);
+            }
+        });
     }
 
-    private static boolean has(
-            Map<String, Assignment> before, String member, String topic, int lane) {
+    private static boolean has(Map<String, Assignment> before, String member, String topic, int lane) {
         return before.getOrDefault(member, Assignment.NONE).contains(topic, lane);
     }
 
@@ -87,9 +79,8 @@ final class StickyAssignor {
      */
     private List<Integer> fewest(List<String> members, Map<String, List<Integer>> kept) {
         return members.stream()
-                .min(
-                        Comparator.<String>comparingInt(one -> kept.get(one).size())
-                                .thenComparingInt(this::shared))
+                .min(Comparator.<String>comparingInt(one -> kept.get(one).size())
+                        .thenComparingInt(this::shared))
                 .map(kept::get)
                 .orElseThrow();
     }

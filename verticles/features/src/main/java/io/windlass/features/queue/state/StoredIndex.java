@@ -21,13 +21,15 @@ public record StoredIndex(
         TopicPartition.Id lane,
         BatchLocation oldest,
         long trimmedBytes,
-        @Property(value = "The roots.", max = StoredIndex.ROOTS_MAX) List<IndexNode> roots) {
+
+        @Property(value = "The roots.", max = StoredIndex.ROOTS_MAX)
+        List<IndexNode> roots) {
     /** Eight roots on each of more levels than offsets can fill. */
     static final int ROOTS_MAX = IndexNode.CHILDREN * 20;
 
-    static final RecordTable<TopicPartition.Id, StoredIndex> ROWS =
-            RecordTable.of("stored-indexes", TopicPartition.Id.class, StoredIndex.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    static final RecordTable<TopicPartition.Id, StoredIndex> ROWS = RecordTable.of(
+                    "stored-indexes", TopicPartition.Id.class, StoredIndex.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
 
     IndexNode newest() {
         return roots.get(roots.size() - 1);
@@ -38,10 +40,12 @@ public record StoredIndex(
      * next level; otherwise none.
      */
     List<IndexNode> mergeable(long from, long to) {
-        List<IndexNode> some =
-                roots.stream().filter(root -> root.offset() >= from && root.end() <= to).toList();
+        List<IndexNode> some = roots.stream()
+                .filter(root -> root.offset() >= from && root.end() <= to)
+                .toList();
         int first = some.size() - IndexNode.CHILDREN;
-        return first >= 0 && some.get(first).level() == some.get(some.size() - 1).level()
+        return first >= 0
+                        && some.get(first).level() == some.get(some.size() - 1).level()
                 ? some.subList(first, some.size())
                 : List.of();
     }
@@ -82,12 +86,12 @@ public record StoredIndex(
      * left.
      */
     Optional<StoredIndex> from(BatchLocation first, long bytes) {
-        long gone =
-                roots.stream()
-                        .filter(root -> root.end() <= first.offset())
-                        .mapToLong(IndexNode::bytes)
-                        .sum();
-        List<IndexNode> left = roots.stream().filter(root -> root.end() > first.offset()).toList();
+        long gone = roots.stream()
+                .filter(root -> root.end() <= first.offset())
+                .mapToLong(IndexNode::bytes)
+                .sum();
+        List<IndexNode> left =
+                roots.stream().filter(root -> root.end() > first.offset()).toList();
         return left.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StoredIndex(lane, first, trimmedBytes + bytes - gone, left));

@@ -20,12 +20,12 @@ public final class TimeBounds {
     private static final int RUN_BATCHES = 256;
     private static final int RUNS_MAX = 256;
 
-    private static final RecordTable<TopicPartition.Id, Newest> NEWEST =
-            RecordTable.of("newest-timestamps", TopicPartition.Id.class, Newest.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
-    private static final RecordTable<TopicPartition.Id, Older> OLDER =
-            RecordTable.of("older-timestamps", TopicPartition.Id.class, Older.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    private static final RecordTable<TopicPartition.Id, Newest> NEWEST = RecordTable.of(
+                    "newest-timestamps", TopicPartition.Id.class, Newest.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    private static final RecordTable<TopicPartition.Id, Older> OLDER = RecordTable.of(
+                    "older-timestamps", TopicPartition.Id.class, Older.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
     static final List<RowType<?>> TABLES = List.of(NEWEST, OLDER);
 
     /** Later than any arrival, and far from an overflow. */
@@ -78,9 +78,7 @@ public final class TimeBounds {
      */
     public void add(TopicPartition lane, BatchLocation place, int count, long maxMillis) {
         Optional<Run> last = newest.find(lane.id()).map(Newest::run);
-        if (last.isEmpty()
-                && !topics.configs.has(lane.id().topic())
-                && !topics.indexes.isStored(lane)) {
+        if (last.isEmpty() && !topics.configs.has(lane.id().topic()) && !topics.indexes.isStored(lane)) {
             return;
         }
         long lead = Math.max(-1, Math.min(maxMillis, FAR_MILLIS)) - place.timeMillis();
@@ -98,13 +96,10 @@ public final class TimeBounds {
         runs.removeIf(run -> run.to <= lane.start());
         runs.add(last);
         if (runs.size() > RUNS_MAX) {
-            int smallest =
-                    IntStream.range(1, runs.size())
-                            .boxed()
-                            .min(
-                                    Comparator.comparingLong(
-                                            i -> runs.get(i - 1).batches + runs.get(i).batches))
-                            .orElseThrow();
+            int smallest = IntStream.range(1, runs.size())
+                    .boxed()
+                    .min(Comparator.comparingLong(i -> runs.get(i - 1).batches + runs.get(i).batches))
+                    .orElseThrow();
             Run second = runs.remove(smallest);
             runs.set(smallest - 1, runs.get(smallest - 1).and(second));
         }
@@ -118,14 +113,7 @@ public final class TimeBounds {
         long known = runs.isEmpty() ? lane.end() : runs.get(0).from;
         if (known > lane.start()) {
             boolean isShort = !topics.indexes.isStored(lane) && lane.fullPages() <= IndexNode.PAGES;
-            runs.add(
-                    0,
-                    new Run(
-                            lane.start(),
-                            known,
-                            0,
-                            Long.MAX_VALUE,
-                            isShort ? FAR_MILLIS : ASSUMED_LEAD_MILLIS));
+            runs.add(0, new Run(lane.start(), known, 0, Long.MAX_VALUE, isShort ? FAR_MILLIS : ASSUMED_LEAD_MILLIS));
         }
         return runs;
     }

@@ -31,9 +31,9 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** Identifies a topic. */
     public record Id(
             @Tenant int tenant,
-            @PartitionKey
-                    @Property(value = "The topic.", example = "orders", pattern = NAME, max = 249)
-                    String topic) {
+
+            @PartitionKey @Property(value = "The topic.", example = "orders", pattern = NAME, max = 249)
+            String topic) {
         public Route route() {
             return Route.of(tenant, topic);
         }
@@ -42,22 +42,20 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The settings of a topic. */
     public record Terms(
             @Property(
-                            value =
-                                    "The number of partitions. Increasing it changes the"
-                                            + " partition of keys.",
-                            example = "4",
-                            min = 1,
-                            max = PARTITIONS_MAX)
-                    int partitions,
+                    value = "The number of partitions. Increasing it changes the" + " partition of keys.",
+                    example = "4",
+                    min = 1,
+                    max = PARTITIONS_MAX)
+            int partitions,
+
             Retention retention,
+
             @Property(
-                            value =
-                                    "The maximum number of deliveries before a message is"
-                                            + " dead-lettered.",
-                            example = "5",
-                            min = 1,
-                            max = DELIVERIES_MAX)
-                    int maxDeliveries) {
+                    value = "The maximum number of deliveries before a message is" + " dead-lettered.",
+                    example = "5",
+                    min = 1,
+                    max = DELIVERIES_MAX)
+            int maxDeliveries) {
         /** The default delivery limit. */
         public static final int USUAL_DELIVERIES = 5;
     }
@@ -65,17 +63,15 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
     /** The retention time and size. Messages are removed when either limit is reached. */
     public record Retention(
             @Property(
-                            value = "The retention time in hours.",
-                            example = "336",
-                            min = 1,
-                            max = HOURS_MAX,
-                            defaultValue = "336")
-                    int retentionHours,
-            @Property(
-                            value = "The retention size of each partition in bytes.",
-                            example = "1073741824",
-                            min = 1)
-                    Optional<Long> retentionBytes) {
+                    value = "The retention time in hours.",
+                    example = "336",
+                    min = 1,
+                    max = HOURS_MAX,
+                    defaultValue = "336")
+            int retentionHours,
+
+            @Property(value = "The retention size of each partition in bytes.", example = "1073741824", min = 1)
+            Optional<Long> retentionBytes) {
         private static final long MILLIS_PER_HOUR = 3_600_000;
 
         /** The default retention. */

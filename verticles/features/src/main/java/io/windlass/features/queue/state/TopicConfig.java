@@ -77,13 +77,11 @@ public record TopicConfig(List<Entry> entries) implements Document {
     /** The limits of the lanes of a topic. */
     TopicPartition.Keeping keeping(Topic.Retention retention) {
         if (!isDeleting()) {
-            return new TopicPartition.Keeping(
-                    BatchLocation.nanos(FOREVER_MILLIS), Long.MAX_VALUE, false);
+            return new TopicPartition.Keeping(BatchLocation.nanos(FOREVER_MILLIS), Long.MAX_VALUE, false);
         }
-        long millis =
-                find(TopicSetting.RETENTION_MILLIS).isPresent()
-                        ? millis(TopicSetting.RETENTION_MILLIS)
-                        : retention.millis();
+        long millis = find(TopicSetting.RETENTION_MILLIS).isPresent()
+                ? millis(TopicSetting.RETENTION_MILLIS)
+                : retention.millis();
         return new TopicPartition.Keeping(BatchLocation.nanos(millis), retention.bytes(), false);
     }
 

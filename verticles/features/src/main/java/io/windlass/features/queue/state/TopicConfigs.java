@@ -7,8 +7,7 @@ import io.windlass.kernel.table.TableSource;
 /** The {@link TopicConfig} of each topic that was created or changed in format 3. */
 public final class TopicConfigs {
     static final RecordTable<Integer, Row> ROWS =
-            RecordTable.of("topic-configs", Integer.class, Row.class)
-                    .ownedBy(Topic.ROWS, Topic::number, Row::topic);
+            RecordTable.of("topic-configs", Integer.class, Row.class).ownedBy(Topic.ROWS, Topic::number, Row::topic);
 
     private final Records<Integer, Row> rows;
 

@@ -15,17 +15,9 @@ import io.windlass.kernel.record.RecordTable;
  * @param dueAtNanos when the oldest batch expires; 0 for immediately
  */
 public record TopicPartition(
-        Id id,
-        long firstPage,
-        long lastPage,
-        long start,
-        long end,
-        long bytes,
-        Keeping keeping,
-        long dueAtNanos) {
-    static final RecordTable<Id, TopicPartition> ROWS =
-            RecordTable.of("lanes", Id.class, TopicPartition.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+        Id id, long firstPage, long lastPage, long start, long end, long bytes, Keeping keeping, long dueAtNanos) {
+    static final RecordTable<Id, TopicPartition> ROWS = RecordTable.of("lanes", Id.class, TopicPartition.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
 
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -61,30 +53,18 @@ public record TopicPartition(
     /** Returns a copy with a batch of {@code count} messages appended. */
     TopicPartition appended(long page, int count, BatchLocation place) {
         TopicPartition more =
-                new TopicPartition(
-                        id,
-                        firstPage,
-                        page,
-                        start,
-                        end + count,
-                        bytes + place.bytes(),
-                        keeping,
-                        dueAtNanos);
-        return isEmpty()
-                ? more.due(place.timeNanos() + keeping.nanos, place.bytes())
-                : more.due(dueAtNanos, 0);
+                new TopicPartition(id, firstPage, page, start, end + count, bytes + place.bytes(), keeping, dueAtNanos);
+        return isEmpty() ? more.due(place.timeNanos() + keeping.nanos, place.bytes()) : more.due(dueAtNanos, 0);
     }
 
     /** Returns a copy that begins at a later page and offset, without {@code gone} bytes. */
     TopicPartition trimmed(long page, long first, long gone) {
-        return new TopicPartition(
-                id, page, lastPage, first, end, bytes - gone, keeping, dueAtNanos);
+        return new TopicPartition(id, page, lastPage, first, end, bytes - gone, keeping, dueAtNanos);
     }
 
     /** Returns a copy with other retention limits. */
     TopicPartition with(Keeping other, BatchLocation oldest) {
-        TopicPartition changed =
-                new TopicPartition(id, firstPage, lastPage, start, end, bytes, other, dueAtNanos);
+        TopicPartition changed = new TopicPartition(id, firstPage, lastPage, start, end, bytes, other, dueAtNanos);
         return changed.due(oldest.timeNanos() + other.nanos, oldest.bytes());
     }
 
@@ -103,7 +83,6 @@ public record TopicPartition(
 
     /** Whether the oldest batch is due for removal. */
     boolean hasExpired(BatchLocation oldest, long nowNanos) {
-        return !isEmpty()
-                && (isFull(oldest.bytes()) || oldest.timeNanos() + keeping.nanos <= nowNanos);
+        return !isEmpty() && (isFull(oldest.bytes()) || oldest.timeNanos() + keeping.nanos <= nowNanos);
     }
 }

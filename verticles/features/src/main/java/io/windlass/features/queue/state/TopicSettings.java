@@ -10,8 +10,7 @@ import java.util.TreeMap;
 
 /** All settings of a topic but its partitions and deliveries, as they are stored. */
 public record TopicSettings(Topic.Retention retention, TopicConfig config) {
-    public static final TopicSettings USUAL =
-            new TopicSettings(Topic.Retention.USUAL, TopicConfig.NONE);
+    public static final TopicSettings USUAL = new TopicSettings(Topic.Retention.USUAL, TopicConfig.NONE);
 
     private static final String MILLIS = TopicSetting.RETENTION_MILLIS.name();
     private static final String BYTES = TopicSetting.RETENTION_BYTES.name();
@@ -36,8 +35,7 @@ public record TopicSettings(Topic.Retention retention, TopicConfig config) {
                 all.remove(edit.name());
                 continue;
             }
-            Read<String> value =
-                    setting.edited(all.getOrDefault(edit.name(), setting.usual()), edit);
+            Read<String> value = setting.edited(all.getOrDefault(edit.name(), setting.usual()), edit);
             if (value instanceof Read.Bad<String> bad) {
                 return new Read.Bad<>(bad.why());
             }
@@ -45,21 +43,16 @@ public record TopicSettings(Topic.Retention retention, TopicConfig config) {
         }
         TopicSettings edited = of(all);
         return edited.config.minCompactionLagMillis() > edited.config.maxCompactionLagMillis()
-                ? new Read.Bad<>(
-                        TopicSetting.refusal(
-                                TopicSetting.MIN_LAG.name(),
-                                "must not exceed " + TopicSetting.MAX_LAG.name()))
+                ? new Read.Bad<>(TopicSetting.refusal(
+                        TopicSetting.MIN_LAG.name(), "must not exceed " + TopicSetting.MAX_LAG.name()))
                 : Read.good(edited);
     }
 
     private static TopicSettings of(Map<String, String> all) {
-        long millis =
-                Long.parseLong(all.getOrDefault(MILLIS, TopicSetting.RETENTION_MILLIS.usual()));
+        long millis = Long.parseLong(all.getOrDefault(MILLIS, TopicSetting.RETENTION_MILLIS.usual()));
         long bytes = Long.parseLong(all.getOrDefault(BYTES, TopicSetting.RETENTION_BYTES.usual()));
-        Topic.Retention retention =
-                Topic.Retention.of(
-                        millis < 0 ? Long.MAX_VALUE : millis,
-                        bytes < 0 ? Optional.empty() : Optional.of(Math.max(1, bytes)));
+        Topic.Retention retention = Topic.Retention.of(
+                millis < 0 ? Long.MAX_VALUE : millis, bytes < 0 ? Optional.empty() : Optional.of(Math.max(1, bytes)));
         if (retention.millis() == millis) {
             all.remove(MILLIS);
         }
@@ -68,10 +61,9 @@ public record TopicSettings(Topic.Retention retention, TopicConfig config) {
         }
         return new TopicSettings(
                 retention,
-                new TopicConfig(
-                        all.entrySet().stream()
-                                .map(one -> new TopicConfig.Entry(one.getKey(), one.getValue()))
-                                .toList()));
+                new TopicConfig(all.entrySet().stream()
+                        .map(one -> new TopicConfig.Entry(one.getKey(), one.getValue()))
+                        .toList()));
     }
 
     /** Whether a topic of format 2 does the same, but for a retention that is rounded up. */

@@ -14,32 +14,31 @@ import java.util.stream.Stream;
 
 /** The queue's state: topics and the index of their messages in the log. */
 public final class Topics {
-    public static final List<RowType<?>> TABLES =
-            Stream.<List<RowType<?>>>of(
-                            List.of(
-                                    Topic.ROWS,
-                                    Counter.ROWS,
-                                    TopicPartition.ROWS,
-                                    IndexPage.ROWS,
-                                    SentId.ROWS,
-                                    Delayed.ROWS,
-                                    Producer.ROWS,
-                                    DeadLetter.ROWS),
-                            ConsumerGroups.TABLES,
-                            List.of(
-                                    StoredIndex.ROWS,
-                                    IdWindow.ROWS,
-                                    UsedId.ROWS,
-                                    TopicConfigs.ROWS,
-                                    Compaction.ROWS,
-                                    OpenKeys.ROWS,
-                                    Purge.ROWS),
-                            Spreads.TABLES,
-                            SendOutbox.TABLES,
-                            Transactions.TABLES,
-                            TimeBounds.TABLES)
-                    .flatMap(List::stream)
-                    .toList();
+    public static final List<RowType<?>> TABLES = Stream.<List<RowType<?>>>of(
+                    List.of(
+                            Topic.ROWS,
+                            Counter.ROWS,
+                            TopicPartition.ROWS,
+                            IndexPage.ROWS,
+                            SentId.ROWS,
+                            Delayed.ROWS,
+                            Producer.ROWS,
+                            DeadLetter.ROWS),
+                    ConsumerGroups.TABLES,
+                    List.of(
+                            StoredIndex.ROWS,
+                            IdWindow.ROWS,
+                            UsedId.ROWS,
+                            TopicConfigs.ROWS,
+                            Compaction.ROWS,
+                            OpenKeys.ROWS,
+                            Purge.ROWS),
+                    Spreads.TABLES,
+                    SendOutbox.TABLES,
+                    Transactions.TABLES,
+                    TimeBounds.TABLES)
+            .flatMap(List::stream)
+            .toList();
 
     private static final int TRIMMED_MAX = 4_096;
 
@@ -53,8 +52,7 @@ public final class Topics {
     public final SortedRecords<Delayed> delayedByTime;
 
     public final SortedRecords<TopicPartition> lanesByDueTime;
-    public final LongPolls<TopicPartition.Id, TopicPartition> arrivals =
-            new LongPolls<>(TopicPartition::id);
+    public final LongPolls<TopicPartition.Id, TopicPartition> arrivals = new LongPolls<>(TopicPartition::id);
     public final ConsumerGroups readers;
     public final DeadLetters deadLetters;
     public final Indexes indexes;
@@ -131,7 +129,8 @@ public final class Topics {
     /** Stores a topic, which keeps its config. */
     public void put(Topic topic) {
         Optional<Topic> before = topics.find(topic.id());
-        if (before.isEmpty() || before.get().terms().partitions() < topic.terms().partitions()) {
+        if (before.isEmpty()
+                || before.get().terms().partitions() < topic.terms().partitions()) {
             used(Counter.TOPICS, topic.number());
             used(Counter.CHANGES, next(Counter.CHANGES));
         }
@@ -178,9 +177,7 @@ public final class Topics {
 
     /** The delivery limit of a topic. */
     public int deliveriesMax(Topic.Id topic) {
-        return topics.find(topic)
-                .map(found -> found.terms().maxDeliveries())
-                .orElse(Topic.Terms.USUAL_DELIVERIES);
+        return topics.find(topic).map(found -> found.terms().maxDeliveries()).orElse(Topic.Terms.USUAL_DELIVERIES);
     }
 
     private Stream<TopicPartition> lanes(Topic topic) {
@@ -197,10 +194,8 @@ public final class Topics {
     /** A partition of this log by the name of its topic. */
     public Optional<TopicPartition> lane(int tenant, Broker.NamedPartition named) {
         return topics.find(new Topic.Id(tenant, named.topic()))
-                .filter(
-                        topic ->
-                                named.partition() >= 0
-                                        && named.partition() < topic.terms().partitions())
+                .filter(topic -> named.partition() >= 0
+                        && named.partition() < topic.terms().partitions())
                 .filter(topic -> spreads.isHere(topic, named.partition()))
                 .map(topic -> lane(topic, named.partition()));
     }
@@ -259,8 +254,7 @@ public final class Topics {
     /** Records a batch for deduplication if its producer is idempotent. */
     public void count(TopicPartition lane, Batch batch, BatchLocation place) {
         if (batch.producer() != Batch.NO_PRODUCER) {
-            Producer.Id id =
-                    new Producer.Id(lane.id().topic(), lane.id().partition(), batch.producer());
+            Producer.Id id = new Producer.Id(lane.id().topic(), lane.id().partition(), batch.producer());
             long offset = place.offset();
             producers.put(Producer.after(producers.find(id), id, batch, offset, place.timeNanos()));
         }

@@ -33,8 +33,7 @@ public record Transaction(
         @Property(value = "The logs.", max = 1_024) List<Integer> logs,
         long beganAtNanos,
         long dueAtNanos) {
-    static final RecordTable<Id, Transaction> ROWS =
-            RecordTable.of("transactional-ids", Id.class, Transaction.class);
+    static final RecordTable<Id, Transaction> ROWS = RecordTable.of("transactional-ids", Id.class, Transaction.class);
 
     /** An unused id is forgotten after seven days, as in Kafka. */
     private static final long IDLE_NANOS = 7 * 86_400_000_000_000L;
@@ -91,16 +90,7 @@ public record Transaction(
 
     /** Returns a copy for another session, which has asked as {@code asker}. */
     public Transaction with(Session other, Session asker, int otherTimeoutMillis) {
-        return new Transaction(
-                id,
-                other,
-                asker,
-                otherTimeoutMillis,
-                serial,
-                phase,
-                logs,
-                beganAtNanos,
-                dueAtNanos);
+        return new Transaction(id, other, asker, otherTimeoutMillis, serial, phase, logs, beganAtNanos, dueAtNanos);
     }
 
     /** Returns a copy that is ongoing, also in the logs {@code more}. */
@@ -108,16 +98,7 @@ public record Transaction(
         List<Integer> all =
                 Stream.concat(logs.stream(), more.stream()).distinct().sorted().toList();
         return phase == Phase.ONGOING
-                ? new Transaction(
-                        id,
-                        session,
-                        earlier,
-                        timeoutMillis,
-                        serial,
-                        phase,
-                        all,
-                        beganAtNanos,
-                        dueAtNanos)
+                ? new Transaction(id, session, earlier, timeoutMillis, serial, phase, all, beganAtNanos, dueAtNanos)
                 : new Transaction(
                         id,
                         session,

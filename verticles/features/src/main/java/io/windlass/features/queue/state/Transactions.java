@@ -21,19 +21,18 @@ public final class Transactions {
     /** With the three other tags, as many as the index can tell apart. */
     private static final int WRITERS_MAX = 1_000;
 
-    private static final RecordTable<TopicPartition.Id, Writers> WRITERS =
-            RecordTable.of("open-transactions", TopicPartition.Id.class, Writers.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
-    private static final RecordTable<Staged.Id, Staged> STAGED =
-            RecordTable.of("staged-offsets", Staged.Id.class, Staged.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.id().progress().topic());
+    private static final RecordTable<TopicPartition.Id, Writers> WRITERS = RecordTable.of(
+                    "open-transactions", TopicPartition.Id.class, Writers.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    private static final RecordTable<Staged.Id, Staged> STAGED = RecordTable.of(
+                    "staged-offsets", Staged.Id.class, Staged.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().progress().topic());
 
-    private static final RecordTable<Progress.Id, Committers> COMMITTERS =
-            RecordTable.of("offset-committers", Progress.Id.class, Committers.class)
-                    .ownedBy(Topic.ROWS, Topic::number, row -> row.progress().topic());
+    private static final RecordTable<Progress.Id, Committers> COMMITTERS = RecordTable.of(
+                    "offset-committers", Progress.Id.class, Committers.class)
+            .ownedBy(Topic.ROWS, Topic::number, row -> row.progress().topic());
 
-    static final List<RowType<?>> TABLES =
-            List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED, COMMITTERS);
+    static final List<RowType<?>> TABLES = List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED, COMMITTERS);
 
     public final Records<Transaction.Id, Transaction> ids;
     public final SortedRecords<Transaction> idsByDueTime;
@@ -49,7 +48,9 @@ public final class Transactions {
     /** The open transactions of a lane, in the order of their first offsets. */
     record Writers(
             TopicPartition.Id lane,
-            @Property(value = "The transactions.", max = WRITERS_MAX) List<Writer> all) {}
+
+            @Property(value = "The transactions.", max = WRITERS_MAX)
+            List<Writer> all) {}
 
     /** An open transaction in a lane; its batches have {@code tag} in the index. */
     record Writer(long producer, int epoch, int tag, long offset) {}
@@ -65,7 +66,9 @@ public final class Transactions {
      */
     record Committers(
             Progress.Id progress,
-            @Property(value = "The producers.", max = WRITERS_MAX) List<Long> producers) {}
+
+            @Property(value = "The producers.", max = WRITERS_MAX)
+            List<Long> producers) {}
 
     Transactions(TableSource source, Topics topics) {
         this.topics = topics;
@@ -112,13 +115,10 @@ public final class Transactions {
         }
         Enlistment.Id id = new Enlistment.Id(tenant, batch.producer());
         return refusal(id, batch.producerEpoch())
-                .or(
-                        () ->
-                                writers(lane).size() >= WRITERS_MAX
-                                                || enlistments.find(id).orElseThrow().lanes().size()
-                                                        >= Enlistment.LANES_MAX
-                                        ? Optional.of(QueueRejection.TRANSACTION_TOO_LARGE)
-                                        : Optional.empty());
+                .or(() -> writers(lane).size() >= WRITERS_MAX
+                                || enlistments.find(id).orElseThrow().lanes().size() >= Enlistment.LANES_MAX
+                        ? Optional.of(QueueRejection.TRANSACTION_TOO_LARGE)
+                        : Optional.empty());
     }
 
     /**
@@ -132,12 +132,10 @@ public final class Transactions {
             return place;
         }
         return writer(lane, batch.producer())
-                .or(
-                        () ->
-                                enlistments
-                                        .find(new Enlistment.Id(tenant, batch.producer()))
-                                        .filter(Enlistment::isOpen)
-                                        .map(open -> begin(open, lane, place.offset())))
+                .or(() -> enlistments
+                        .find(new Enlistment.Id(tenant, batch.producer()))
+                        .filter(Enlistment::isOpen)
+                        .map(open -> begin(open, lane, place.offset())))
                 .map(writer -> place.tagged(writer.tag))
                 .orElse(place);
     }
@@ -147,11 +145,7 @@ public final class Transactions {
         BitSet used = new BitSet();
         all.forEach(one -> used.set(one.tag));
         Writer writer =
-                new Writer(
-                        open.id().producer(),
-                        open.epoch(),
-                        used.nextClearBit(BatchLocation.ABORTED + 1),
-                        offset);
+                new Writer(open.id().producer(), open.epoch(), used.nextClearBit(BatchLocation.ABORTED + 1), offset);
         all.add(writer);
         writers.put(new Writers(lane, all));
         enlistments.put(open.with(List.of(lane), List.of()));
@@ -190,15 +184,14 @@ public final class Transactions {
     public void stage(Enlistment.Id id, Group.Id group, List<ReaderGroups.Committed> offsets) {
         List<Progress.Id> added = new ArrayList<>();
         for (ReaderGroups.Committed one : offsets) {
-            Progress.Id progress =
-                    Progress.Id.of(group, topics.lane(id.tenant(), one.lane()).orElseThrow().id());
-            staged.put(
-                    new Staged(
-                            new Staged.Id(progress, id.producer()),
-                            group.group(),
-                            one.lane().topic(),
-                            one.offset(),
-                            one.note()));
+            Progress.Id progress = Progress.Id.of(
+                    group, topics.lane(id.tenant(), one.lane()).orElseThrow().id());
+            staged.put(new Staged(
+                    new Staged.Id(progress, id.producer()),
+                    group.group(),
+                    one.lane().topic(),
+                    one.offset(),
+                    one.note()));
             List<Long> producers = committers(progress);
             producers.remove(Long.valueOf(id.producer()));
             producers.add(id.producer());
@@ -235,8 +228,9 @@ public final class Transactions {
         long producer = closed.id().producer();
         Enlistment open = enlistments.find(closed.id()).orElse(closed);
         for (TopicPartition.Id lane : open.lanes()) {
-            List<Writer> left =
-                    writers(lane).stream().filter(one -> one.producer != producer).toList();
+            List<Writer> left = writers(lane).stream()
+                    .filter(one -> one.producer != producer)
+                    .toList();
             if (left.isEmpty()) {
                 writers.remove(lane);
             } else {
@@ -254,17 +248,9 @@ public final class Transactions {
             producers.subList(isCommit ? 0 : place, place + 1).clear();
             keep(progress, producers);
             if (isCommit) {
-                topics.lane(
-                                closed.id().tenant(),
-                                new Broker.NamedPartition(row.topic, progress.partition()))
+                topics.lane(closed.id().tenant(), new Broker.NamedPartition(row.topic, progress.partition()))
                         .filter(lane -> lane.id().equals(progress.lane()))
-                        .ifPresent(
-                                lane ->
-                                        commit(
-                                                new Group.Id(closed.id().tenant(), row.group),
-                                                lane,
-                                                row,
-                                                moment));
+                        .ifPresent(lane -> commit(new Group.Id(closed.id().tenant(), row.group), lane, row, moment));
             }
         }
         enlistments.put(closed);

@@ -10,13 +10,7 @@ import io.windlass.kernel.table.RowType;
  * @param generation see {@link IdWindow#scope}
  * @param sequence of the event with the message
  */
-public record UsedId(
-        long generation,
-        Id128 message,
-        long sequence,
-        long sentAtNanos,
-        int partition,
-        long offset) {
+public record UsedId(long generation, Id128 message, long sequence, long sentAtNanos, int partition, long offset) {
     static final RowType<UsedId> ROWS = new Layout();
 
     private static final int SEQUENCE = 3;

@@ -28,14 +28,15 @@ public final class ConfigType implements FieldType<TopicConfig> {
                         TopicSetting.refusal(setting, "is none of " + settings().toList()));
             }
             if (member.getValue().equals("")) {
-                return new Read.Bad<>(
-                        TopicSetting.refusal(setting, "must have a value, or be null"));
+                return new Read.Bad<>(TopicSetting.refusal(setting, "must have a value, or be null"));
             }
             entries.put(
                     setting,
                     new TopicConfig.Entry(
                             setting,
-                            NULL.equals(member.getValue()) ? "" : member.getValue().toString()));
+                            NULL.equals(member.getValue())
+                                    ? ""
+                                    : member.getValue().toString()));
         }
         return Read.good(new TopicConfig(List.copyOf(entries.values())));
     }

@@ -20,10 +20,8 @@ import java.util.Optional;
 @Message(value = 0x0830, format = 3)
 public record ConfigureTopic(TopicChange change, int logs) implements QueueCommand, Edit<Topics> {
     /** The answer while other logs may still take messages for a deleted topic of that name. */
-    static final Unavailable STILL_THERE =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "a topic of this name is being deleted: send the same request again");
+    static final Unavailable STILL_THERE = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND, "a topic of this name is being deleted: send the same request again");
 
     @Override
     public Optional<Document> edited(Topics state) {
@@ -47,8 +45,7 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
         return change.over(before, Outcome::answered, after -> decide(state, before, after));
     }
 
-    private Outcome<Topics> decide(
-            Topics state, Optional<ConfiguredTopic> before, ConfiguredTopic after) {
+    private Outcome<Topics> decide(Topics state, Optional<ConfiguredTopic> before, ConfiguredTopic after) {
         if (before.filter(after::equals).isPresent()) {
             return Outcome.answered(Answer.done(after));
         }
@@ -59,13 +56,9 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
         if (isSpread && before.isEmpty() && state.spreads.isChanging(change.id())) {
             return Outcome.answered(STILL_THERE);
         }
-        int number = before.isEmpty() ? state.next(Counter.TOPICS) : after.topic().number();
-        return Outcome.logged(
-                new TopicConfigured(
-                        this,
-                        number,
-                        after.topic().terms(),
-                        after.settings().config(),
-                        before.isEmpty()));
+        int number =
+                before.isEmpty() ? state.next(Counter.TOPICS) : after.topic().number();
+        return Outcome.logged(new TopicConfigured(
+                this, number, after.topic().terms(), after.settings().config(), before.isEmpty()));
     }
 }

@@ -13,12 +13,13 @@ import java.util.Optional;
 /** A topic with its config, as answers show it. */
 public record ConfiguredTopic(
         Topic topic,
+
         @Property(
-                        value = "Further settings, by Kafka's names.",
-                        example = "{\"cleanup.policy\":\"compact\"}",
-                        type = ConfigType.class,
-                        omitted = true)
-                Optional<TopicConfig> config)
+                value = "Further settings, by Kafka's names.",
+                example = "{\"cleanup.policy\":\"compact\"}",
+                type = ConfigType.class,
+                omitted = true)
+        Optional<TopicConfig> config)
         implements RecordDocument {
 
     public static ConfiguredTopic of(Topic topic, TopicConfig config) {

@@ -15,8 +15,7 @@ import io.windlass.kernel.rule.Outcome;
 public record ConfirmCopies(int log, int number) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return state.spreads.others().anyMatch(other -> other == log)
-                        && number > state.spreads.copiedTo(log)
+        return state.spreads.others().anyMatch(other -> other == log) && number > state.spreads.copiedTo(log)
                 ? Outcome.logged(new CopiesConfirmed(this))
                 : Outcome.answered(Logs.DONE);
     }

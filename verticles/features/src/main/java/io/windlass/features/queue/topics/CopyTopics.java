@@ -17,13 +17,10 @@ import java.util.List;
  * @param log the index of the receiving log
  */
 @Message(value = 0x081A, format = 3)
-public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes)
-        implements FreeingCommand {
+public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return missing(state).isEmpty()
-                ? Outcome.answered(Logs.DONE)
-                : Outcome.logged(new TopicsCopied(this));
+        return missing(state).isEmpty() ? Outcome.answered(Logs.DONE) : Outcome.logged(new TopicsCopied(this));
     }
 
     List<Spreads.Change> missing(Topics state) {

@@ -31,16 +31,13 @@ import java.util.function.Consumer;
  * @param located needed if {@code offset} is in the stored part of the index
  */
 @Message(value = 0x0831, format = 3)
-public record DeleteMessages(
-        Topic.Id topic, int partition, long offset, boolean isPurge, Optional<Located> located)
+public record DeleteMessages(Topic.Id topic, int partition, long offset, boolean isPurge, Optional<Located> located)
         implements FreeingCommand {
     /** The offset that stands for the end of the partition. */
     public static final long ALL = -1;
 
-    private static final Unavailable MOVED =
-            new Unavailable(
-                    Unavailable.Reason.REPLICA_BEHIND,
-                    "the partition has changed meanwhile: send the same request again");
+    private static final Unavailable MOVED = new Unavailable(
+            Unavailable.Reason.REPLICA_BEHIND, "the partition has changed meanwhile: send the same request again");
 
     /**
      * The batch with the offset, as a worker has found it while the lane began at {@code start}.
@@ -53,45 +50,34 @@ public record DeleteMessages(
         List<Located> found = new ArrayList<>();
         return new Plan.Query<>(
                 new Verb.Inquiry<>(route, new Locate(this).into(found::add)),
-                Plan.ifAccepted(
-                        () ->
-                                new Plan.Execute<>(
-                                        new Verb.Intent<>(
-                                                route,
-                                                new DeleteMessages(
-                                                        topic,
-                                                        partition,
-                                                        offset,
-                                                        isPurge,
-                                                        found.stream().findFirst())),
-                                        answer ->
-                                                answer.equals(MOVED)
-                                                        ? new Plan.Retry<>(
-                                                                () -> run(spread), answer)
-                                                        : new Plan.Done<>(answer))));
+                Plan.ifAccepted(() -> new Plan.Execute<>(
+                        new Verb.Intent<>(
+                                route,
+                                new DeleteMessages(
+                                        topic,
+                                        partition,
+                                        offset,
+                                        isPurge,
+                                        found.stream().findFirst())),
+                        answer -> answer.equals(MOVED)
+                                ? new Plan.Retry<>(() -> run(spread), answer)
+                                : new Plan.Done<>(answer))));
     }
 
     private record Locate(DeleteMessages wanted) implements Lookup<Topics, Located> {
         @Override
         public Finding<Topics> ask(Topics rows, Moment now, Consumer<Located> found) {
-            Optional<TopicPartition> stored =
-                    wanted.lane(rows)
-                            .filter(
-                                    lane ->
-                                            wanted.offset > lane.start()
-                                                    && rows.indexes.isStored(lane, wanted.offset));
+            Optional<TopicPartition> stored = wanted.lane(rows)
+                    .filter(lane -> wanted.offset > lane.start() && rows.indexes.isStored(lane, wanted.offset));
             if (stored.isEmpty()) {
                 return Lookup.done();
             }
             TopicPartition lane = stored.get();
             LaneIndex index = rows.indexes.from(lane, wanted.offset, 1);
-            return QueueLog.trace(
-                    log -> {
-                        Located located =
-                                new Located(
-                                        lane.id(), lane.start(), index.before(log, wanted.offset));
-                        return later -> Lookup.done(found, located);
-                    });
+            return QueueLog.trace(log -> {
+                Located located = new Located(lane.id(), lane.start(), index.before(log, wanted.offset));
+                return later -> Lookup.done(found, located);
+            });
         }
     }
 
@@ -101,16 +87,13 @@ public record DeleteMessages(
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        if (state.spreads.isElsewhere(
-                topic.tenant(), new Broker.NamedPartition(topic.topic(), partition))) {
+        if (state.spreads.isElsewhere(topic.tenant(), new Broker.NamedPartition(topic.topic(), partition))) {
             return Outcome.answered(SharedTable.STALE);
         }
         Optional<TopicPartition> found = lane(state);
         if (found.isEmpty()) {
             return Outcome.refused(
-                    state.topics.contains(topic)
-                            ? QueueRejection.PARTITION_NOT_FOUND
-                            : QueueRejection.TOPIC_NOT_FOUND);
+                    state.topics.contains(topic) ? QueueRejection.PARTITION_NOT_FOUND : QueueRejection.TOPIC_NOT_FOUND);
         }
         TopicPartition lane = found.get();
         if (!state.configs.of(lane.id().topic()).isDeleting()) {
@@ -133,11 +116,9 @@ public record DeleteMessages(
             return Outcome.logged(new MessagesDeleted(this, start, state.indexes.allStored(lane)));
         }
         return located.filter(one -> one.lane.equals(lane.id()) && one.start == lane.start())
-                .filter(one -> one.expiry.version() == state.compactions.of(lane).version())
-                .map(
-                        one ->
-                                Outcome.logged(
-                                        new MessagesDeleted(this, start, Optional.of(one.expiry))))
+                .filter(one ->
+                        one.expiry.version() == state.compactions.of(lane).version())
+                .map(one -> Outcome.logged(new MessagesDeleted(this, start, Optional.of(one.expiry))))
                 .orElseGet(() -> Outcome.answered(MOVED));
     }
 }

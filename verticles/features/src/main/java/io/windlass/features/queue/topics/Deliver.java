@@ -22,17 +22,14 @@ public record Deliver(Delayed.Id id) implements FreeingCommand {
         if (found.isEmpty() || found.get().deliverAtNanos() > moment.timeNanos()) {
             return Outcome.answered(Answer.done(out -> {}));
         }
-        long offset =
-                state.lane(found.get().lane())
-                        .filter(lane -> !lane.keeping().isDeleted())
-                        .filter(
-                                lane ->
-                                        state.purges
-                                                .find(lane.id())
-                                                .filter(purge -> purge.sequence() > id.sequence())
-                                                .isEmpty())
-                        .map(TopicPartition::end)
-                        .orElse(Delivered.NOWHERE);
+        long offset = state.lane(found.get().lane())
+                .filter(lane -> !lane.keeping().isDeleted())
+                .filter(lane -> state.purges
+                        .find(lane.id())
+                        .filter(purge -> purge.sequence() > id.sequence())
+                        .isEmpty())
+                .map(TopicPartition::end)
+                .orElse(Delivered.NOWHERE);
         return Outcome.logged(new Delivered(this, offset));
     }
 }

@@ -29,16 +29,10 @@ public record Delivered(Deliver cause, long offset) implements QueueEvent {
             TopicPartition lane = state.lane(message.lane()).orElseThrow();
             Delayed.Id from = cause.id();
             BatchLocation place =
-                    new BatchLocation(
-                            offset,
-                            from.sequence(),
-                            from.part(),
-                            message.bytes(),
-                            moment.timeNanos());
+                    new BatchLocation(offset, from.sequence(), from.part(), message.bytes(), moment.timeNanos());
             state.append(lane, place, 1);
             // Its timestamp is the time of delivery that was asked for.
-            state.timestamps.add(
-                    lane, place, 1, message.deliverAtNanos() / BatchLocation.NANOS_PER_MILLI);
+            state.timestamps.add(lane, place, 1, message.deliverAtNanos() / BatchLocation.NANOS_PER_MILLI);
             message.sentId().flatMap(state.sentIds::find).ifPresent(id -> put(state, id));
         }
     }

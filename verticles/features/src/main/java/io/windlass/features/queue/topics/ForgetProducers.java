@@ -17,15 +17,12 @@ public record ForgetProducers(List<Producer.Id> ids) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         long before = moment.timeNanos() - IDLE_NANOS;
-        List<Producer.Id> idle =
-                ids.stream()
-                        .filter(
-                                id ->
-                                        state.producers
-                                                .find(id)
-                                                .filter(one -> one.usedAtNanos() <= before)
-                                                .isPresent())
-                        .toList();
+        List<Producer.Id> idle = ids.stream()
+                .filter(id -> state.producers
+                        .find(id)
+                        .filter(one -> one.usedAtNanos() <= before)
+                        .isPresent())
+                .toList();
         return idle.isEmpty()
                 ? Outcome.answered(Answer.done(out -> {}))
                 : Outcome.logged(new ProducersForgotten(this, idle));

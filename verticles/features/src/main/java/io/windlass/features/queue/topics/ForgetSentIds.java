@@ -14,15 +14,12 @@ import java.util.List;
 public record ForgetSentIds(List<SentId.Id> ids) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        List<SentId.Id> over =
-                ids.stream()
-                        .filter(
-                                id ->
-                                        state.sentIds
-                                                .find(id)
-                                                .filter(one -> one.hasEnded(moment))
-                                                .isPresent())
-                        .toList();
+        List<SentId.Id> over = ids.stream()
+                .filter(id -> state.sentIds
+                        .find(id)
+                        .filter(one -> one.hasEnded(moment))
+                        .isPresent())
+                .toList();
         return over.isEmpty()
                 ? Outcome.answered(Answer.done(out -> {}))
                 : Outcome.logged(new SentIdsForgotten(this, over));

@@ -16,28 +16,23 @@ import java.util.Optional;
 /** Asks for the topics, in the order of their names. */
 public record ListTopics(
         @Tenant int tenant,
+
+        @Property(value = "The maximum number of topics.", example = "100", min = 1, max = 1_000, defaultValue = "100")
+        int limit,
+
         @Property(
-                        value = "The maximum number of topics.",
-                        example = "100",
-                        min = 1,
-                        max = 1_000,
-                        defaultValue = "100")
-                int limit,
-        @Property(
-                        value = "The next_cursor of the previous page.",
-                        example = "invoices",
-                        pattern = Topic.NAME,
-                        max = 249)
-                Optional<String> cursor) {
+                value = "The next_cursor of the previous page.",
+                example = "invoices",
+                pattern = Topic.NAME,
+                max = 249)
+        Optional<String> cursor) {
 
     /** A page of the list. */
     public record Page(
             @Property("The topics.") List<ConfiguredTopic> topics,
-            @Property(
-                            value = "The cursor of the next page; null on the last page.",
-                            example = "invoices",
-                            max = 249)
-                    Optional<String> nextCursor)
+
+            @Property(value = "The cursor of the next page; null on the last page.", example = "invoices", max = 249)
+            Optional<String> nextCursor)
             implements RecordDocument {}
 
     public Verb.Gathering<Topics> gathering() {
@@ -57,18 +52,16 @@ public record ListTopics(
 
     /** The requested page of all topics. */
     public Answer page(List<ConfiguredTopic> all) {
-        List<ConfiguredTopic> rest =
-                all.stream()
-                        .filter(one -> isAfterCursor(one.topic().id().topic()))
-                        .sorted(Comparator.comparing(one -> one.topic().id().topic()))
-                        .toList();
+        List<ConfiguredTopic> rest = all.stream()
+                .filter(one -> isAfterCursor(one.topic().id().topic()))
+                .sorted(Comparator.comparing(one -> one.topic().id().topic()))
+                .toList();
         if (rest.size() <= limit) {
             return Answer.done(new Page(rest, Optional.empty()));
         }
-        return Answer.done(
-                new Page(
-                        rest.subList(0, limit),
-                        Optional.of(rest.get(limit - 1).topic().id().topic())));
+        return Answer.done(new Page(
+                rest.subList(0, limit),
+                Optional.of(rest.get(limit - 1).topic().id().topic())));
     }
 
     public boolean isAfterCursor(String name) {

@@ -46,18 +46,15 @@ public final class MessageDecoder {
 
     /** Runs a read on the worker, see {@link QueueLog#trace}. */
     public static Finding<Topics> trace(
-            Unpacker unpacker,
-            int bytesWanted,
-            Function<MessageDecoder, Function<Topics, Finding<Topics>>> reading) {
-        return QueueLog.trace(
-                log -> {
-                    MessageDecoder reader = new MessageDecoder(log, unpacker, bytesWanted);
-                    try {
-                        return reading.apply(reader);
-                    } finally {
-                        unpacker.memory().release(reader.heldBytes);
-                    }
-                });
+            Unpacker unpacker, int bytesWanted, Function<MessageDecoder, Function<Topics, Finding<Topics>>> reading) {
+        return QueueLog.trace(log -> {
+            MessageDecoder reader = new MessageDecoder(log, unpacker, bytesWanted);
+            try {
+                return reading.apply(reader);
+            } finally {
+                unpacker.memory().release(reader.heldBytes);
+            }
+        });
     }
 
     public QueueLog log() {
@@ -79,20 +76,13 @@ public final class MessageDecoder {
         long[] next = {offset};
         boolean[] wantsMore = {true};
         if (!isFull()) {
-            index.walk(
-                    log,
-                    offset,
-                    place -> {
-                        next[0] =
-                                read(
-                                        place,
-                                        next[0],
-                                        (at, message) -> {
-                                            wantsMore[0] = visitor.take(at, message);
-                                            return wantsMore[0];
-                                        });
-                        return wantsMore[0] && !isFull();
-                    });
+            index.walk(log, offset, place -> {
+                next[0] = read(place, next[0], (at, message) -> {
+                    wantsMore[0] = visitor.take(at, message);
+                    return wantsMore[0];
+                });
+                return wantsMore[0] && !isFull();
+            });
         }
         return next[0];
     }
@@ -110,11 +100,10 @@ public final class MessageDecoder {
             return logged.end();
         }
         long[] next = {offset};
-        Visitor noting =
-                (at, message) -> {
-                    next[0] = at + 1;
-                    return visitor.take(at, message);
-                };
+        Visitor noting = (at, message) -> {
+            next[0] = at + 1;
+            return visitor.take(at, message);
+        };
         try (RecordBatchReader records = new RecordBatchReader(logged.batch(), unpacker)) {
             try {
                 return visit(records, logged, offset, noting);
@@ -164,8 +153,7 @@ public final class MessageDecoder {
         int bytesMax = RecordBatchReader.messageBytesMax(unpacker);
         if (heldBytes == 0 && bytes > bytesMax) {
             throw new QueueLog.RefusedException(
-                    Answer.rejected(
-                            QueueRejection.MESSAGE_TOO_LARGE, out -> out.number("offset", offset)));
+                    Answer.rejected(QueueRejection.MESSAGE_TOO_LARGE, out -> out.number("offset", offset)));
         }
         long needed = (long) RecordBatchReader.COPIES * (bytes + OBJECT_BYTES);
         if (heldBytes > 0 && (bytes > bytesMax || unpacker.memory().free() < needed)) {

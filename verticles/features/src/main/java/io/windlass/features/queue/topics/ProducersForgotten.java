@@ -10,8 +10,7 @@ import java.util.List;
 
 /** Producers are forgotten: a batch that they send again counts as new. */
 @Message(value = 0x088F, format = 2)
-public record ProducersForgotten(ForgetProducers cause, List<Producer.Id> ids)
-        implements QueueEvent {
+public record ProducersForgotten(ForgetProducers cause, List<Producer.Id> ids) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         ids.forEach(state.producers::remove);

@@ -17,29 +17,29 @@ import java.util.Optional;
 @Message(value = 0x0801, format = 2)
 public record PutTopic(
         Topic.Id id,
+
         @Property(
-                        value =
-                                "The number of partitions; 1 by default for a new topic."
-                                        + " Increasing it changes the partition of keys.",
-                        example = "4",
-                        min = 1,
-                        max = Topic.PARTITIONS_MAX)
-                Optional<Integer> partitions,
+                value = "The number of partitions; 1 by default for a new topic."
+                        + " Increasing it changes the partition of keys.",
+                example = "4",
+                min = 1,
+                max = Topic.PARTITIONS_MAX)
+        Optional<Integer> partitions,
+
         Topic.Retention retention,
+
         @Property(
-                        value =
-                                "The maximum number of deliveries before a message is"
-                                        + " dead-lettered; 5 by default for a new topic.",
-                        example = "5",
-                        min = 1,
-                        max = Topic.DELIVERIES_MAX)
-                Optional<Integer> maxDeliveries)
+                value = "The maximum number of deliveries before a message is"
+                        + " dead-lettered; 5 by default for a new topic.",
+                example = "5",
+                min = 1,
+                max = Topic.DELIVERIES_MAX)
+        Optional<Integer> maxDeliveries)
         implements QueueCommand {
     /** The answer while too many changes of spread topics wait for another log. */
-    static final Unavailable LOG_BEHIND =
-            new Unavailable(
-                    Unavailable.Reason.OVERLOADED,
-                    "a log of the queue has not taken the last changes of topics: try again later");
+    static final Unavailable LOG_BEHIND = new Unavailable(
+            Unavailable.Reason.OVERLOADED,
+            "a log of the queue has not taken the last changes of topics: try again later");
 
     @Override
     public boolean isOpening() {
@@ -77,14 +77,10 @@ public record PutTopic(
         return new Topic.Terms(
                 partitions.or(() -> old.map(Topic.Terms::partitions)).orElse(1),
                 retention,
-                maxDeliveries
-                        .or(() -> old.map(Topic.Terms::maxDeliveries))
-                        .orElse(Topic.Terms.USUAL_DELIVERIES));
+                maxDeliveries.or(() -> old.map(Topic.Terms::maxDeliveries)).orElse(Topic.Terms.USUAL_DELIVERIES));
     }
 
     public static Answer cannotShrink(int partitions) {
-        return Answer.rejected(
-                QueueRejection.PARTITIONS_CANNOT_SHRINK,
-                out -> out.number("partitions", partitions));
+        return Answer.rejected(QueueRejection.PARTITIONS_CANNOT_SHRINK, out -> out.number("partitions", partitions));
     }
 }

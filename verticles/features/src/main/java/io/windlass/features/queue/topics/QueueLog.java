@@ -16,10 +16,9 @@ import java.util.function.Function;
 /** The batches and index nodes in the log, for one read on the log's worker. */
 public final class QueueLog implements IndexNode.Reader {
     /** For a walk that stays within the pages in memory. */
-    public static final IndexNode.Reader NO_NODES =
-            node -> {
-                throw new Invariant("the log is read on the partition's loop");
-            };
+    public static final IndexNode.Reader NO_NODES = node -> {
+        throw new Invariant("the log is read on the partition's loop");
+    };
 
     private final LoggedEvents<Topics> log;
 
@@ -48,23 +47,22 @@ public final class QueueLog implements IndexNode.Reader {
      *
      * @param reading returns the rest of the question, which runs on the partition's loop
      */
-    public static Finding<Topics> trace(
-            Function<QueueLog, Function<Topics, Finding<Topics>>> reading) {
-        return new Finding.Traced<>(
-                log -> {
-                    try {
-                        return reading.apply(new QueueLog(log));
-                    } catch (RefusedException refused) {
-                        return rows -> new Finding.Found<>(refused.answer);
-                    }
-                });
+    public static Finding<Topics> trace(Function<QueueLog, Function<Topics, Finding<Topics>>> reading) {
+        return new Finding.Traced<>(log -> {
+            try {
+                return reading.apply(new QueueLog(log));
+            } catch (RefusedException refused) {
+                return rows -> new Finding.Found<>(refused.answer);
+            }
+        });
     }
 
     /** The batch at {@code place}. */
     public LoggedBatch batch(BatchLocation place) {
         Event<Topics> event = event(place.sequence());
         return event instanceof Sent sent
-                ? new LoggedBatch(place.offset(), sent.cause().parts().get(place.part()).batch())
+                ? new LoggedBatch(
+                        place.offset(), sent.cause().parts().get(place.part()).batch())
                 : ((BatchEvent) event).batch(place);
     }
 
@@ -86,12 +84,8 @@ public final class QueueLog implements IndexNode.Reader {
             last = Optional.empty();
             log.readOn(sequence, 1, type -> false, found -> last = Optional.of(found.event()));
         }
-        return last.orElseThrow(
-                () ->
-                        new RefusedException(
-                                new Unavailable(
-                                        Unavailable.Reason.REPLICA_BEHIND,
-                                        "these messages have expired, and the node is"
-                                                + " catching up: try again")));
+        return last.orElseThrow(() -> new RefusedException(new Unavailable(
+                Unavailable.Reason.REPLICA_BEHIND,
+                "these messages have expired, and the node is" + " catching up: try again")));
     }
 }

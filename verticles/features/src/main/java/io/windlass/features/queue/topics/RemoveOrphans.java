@@ -13,8 +13,6 @@ import io.windlass.kernel.rule.Outcome;
 public record RemoveOrphans(Orphans orphans) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return orphans.exist(state)
-                ? Outcome.logged(new OrphansRemoved(this))
-                : Outcome.answered(Logs.DONE);
+        return orphans.exist(state) ? Outcome.logged(new OrphansRemoved(this)) : Outcome.answered(Logs.DONE);
     }
 }

@@ -34,8 +34,7 @@ public record RetainedEvents(RetainedMessages messages) implements NeededEvents<
             return holder.isRetained(messages, sequence);
         }
         return event instanceof Sent sent
-                && IntStream.range(0, sent.puts().size())
-                        .anyMatch(part -> contains(sent, part, sequence));
+                && IntStream.range(0, sent.puts().size()).anyMatch(part -> contains(sent, part, sequence));
     }
 
     @Override

@@ -34,12 +34,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
      * @param deliverAtNanos the delivery time of a single delayed message; 0 for now
      * @param indexes the messages' indexes in the request; empty for one result per batch
      */
-    public record Part(
-            int partition,
-            Optional<Id128> id,
-            long deliverAtNanos,
-            List<Integer> indexes,
-            Batch batch) {
+    public record Part(int partition, Optional<Id128> id, long deliverAtNanos, List<Integer> indexes, Batch batch) {
         private Sent.Put again(long offset) {
             return new Sent.Put(partition, offset, false);
         }
@@ -47,7 +42,10 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
 
     @Override
     public int bytes() {
-        return HEAD_BYTES + parts.stream().mapToInt(part -> part.batch.size() + HEAD_BYTES).sum();
+        return HEAD_BYTES
+                + parts.stream()
+                        .mapToInt(part -> part.batch.size() + HEAD_BYTES)
+                        .sum();
     }
 
     @Override
@@ -73,10 +71,9 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
             return Outcome.answered(SharedTable.STALE);
         }
         TopicConfig config = state.configs.of(found.get());
-        Optional<QueueRejection> refusal =
-                refusal(config)
-                        .or(() -> transactionRefusal(state, found.get()))
-                        .or(() -> producerRefusal(state, found.get()));
+        Optional<QueueRejection> refusal = refusal(config)
+                .or(() -> transactionRefusal(state, found.get()))
+                .or(() -> producerRefusal(state, found.get()));
         if (refusal.isPresent()) {
             return Outcome.refused(refusal.get());
         }
@@ -86,8 +83,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     /** The outcome after all checks have passed. */
     public Outcome<Topics> store(Topics state, Topic found, Moment moment) {
         List<Sent.Put> puts = new Putting(state, found, moment).all(parts);
-        Sent sent =
-                new Sent(state.configs.of(found).isLogAppendTime() ? stamped(moment) : this, puts);
+        Sent sent = new Sent(state.configs.of(found).isLogAppendTime() ? stamped(moment) : this, puts);
         return puts.stream().anyMatch(Sent.Put::isNew)
                 ? logged(sent, state, found, moment)
                 : Outcome.answered(sent.answer(state, moment));
@@ -99,8 +95,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
      */
     public Optional<QueueRejection> refusal(TopicConfig config) {
         int bytesMax = config.maxMessageBytes();
-        if (bytesMax < Batch.BYTES_MAX
-                && parts.stream().anyMatch(part -> part.batch.size() > bytesMax)) {
+        if (bytesMax < Batch.BYTES_MAX && parts.stream().anyMatch(part -> part.batch.size() > bytesMax)) {
             return Optional.of(QueueRejection.BATCH_TOO_LARGE);
         }
         return config.isCompacted() && parts.stream().anyMatch(part -> part.batch.lacksKey())
@@ -112,9 +107,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         Part first = parts.get(0);
         return first.batch.isTransactional()
                 ? state.transactions.refusal(
-                        topic.tenant(),
-                        new TopicPartition.Id(found.number(), first.partition),
-                        first.batch)
+                        topic.tenant(), new TopicPartition.Id(found.number(), first.partition), first.batch)
                 : Optional.empty();
     }
 
@@ -122,24 +115,16 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
     private Send stamped(Moment moment) {
         List<Part> all = new ArrayList<>();
         for (Part part : parts) {
-            long millis =
-                    Math.max(moment.timeNanos(), part.deliverAtNanos)
-                            / BatchLocation.NANOS_PER_MILLI;
-            all.add(
-                    new Part(
-                            part.partition,
-                            part.id,
-                            part.deliverAtNanos,
-                            part.indexes,
-                            part.batch.withAppendTime(millis)));
+            long millis = Math.max(moment.timeNanos(), part.deliverAtNanos) / BatchLocation.NANOS_PER_MILLI;
+            all.add(new Part(
+                    part.partition, part.id, part.deliverAtNanos, part.indexes, part.batch.withAppendTime(millis)));
         }
         return new Send(topic, all);
     }
 
     /** The refusal of a message for a partition that a topic with {@code partitions} lacks. */
     public static Answer noPartition(int partitions) {
-        return Answer.rejected(
-                QueueRejection.PARTITION_NOT_FOUND, out -> out.number("partitions", partitions));
+        return Answer.rejected(QueueRejection.PARTITION_NOT_FOUND, out -> out.number("partitions", partitions));
     }
 
     /** Begins a generation of ids first, if need be. During an upgrade a topic goes without one. */
@@ -150,8 +135,7 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
         boolean hasWindow = state.messageIds.window(found).isPresent();
         return new Outcome.Logged<>(
-                List.of(new IdsTurned(new TurnIds(topic)), sent),
-                hasWindow ? List.of() : List.of(sent));
+                List.of(new IdsTurned(new TurnIds(topic)), sent), hasWindow ? List.of() : List.of(sent));
     }
 
     /** Checks only the first part, since an idempotent producer sends one batch per command. */
@@ -167,20 +151,10 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         return state.sentIds
                 .find(new SentId.Id(topic.number(), id))
                 .map(used -> new Sent.Put(used.partition(), used.offset(), false))
-                .or(
-                        () ->
-                                state.messageIds
-                                        .window(topic)
-                                        .flatMap(
-                                                window ->
-                                                        state.messageIds.find(
-                                                                topic, window, id, nowNanos))
-                                        .map(
-                                                used ->
-                                                        new Sent.Put(
-                                                                used.partition(),
-                                                                used.offset(),
-                                                                false)));
+                .or(() -> state.messageIds
+                        .window(topic)
+                        .flatMap(window -> state.messageIds.find(topic, window, id, nowNanos))
+                        .map(used -> new Sent.Put(used.partition(), used.offset(), false)));
     }
 
     /** Finds the partitions in which a log has messages with these ids. */
@@ -224,14 +198,11 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
 
         private Sent.Put put(Part part) {
-            Optional<Sent.Put> first =
-                    part.id
-                            .flatMap(this::first)
-                            .or(
-                                    () ->
-                                            state.producer(topic, part.partition, part.batch)
-                                                    .flatMap(known -> known.find(part.batch))
-                                                    .map(part::again));
+            Optional<Sent.Put> first = part.id
+                    .flatMap(this::first)
+                    .or(() -> state.producer(topic, part.partition, part.batch)
+                            .flatMap(known -> known.find(part.batch))
+                            .map(part::again));
             if (first.isPresent()) {
                 return first.get();
             }
@@ -241,17 +212,15 @@ public record Send(Topic.Id topic, List<Part> parts) implements QueueCommand {
         }
 
         private Optional<Sent.Put> first(Id128 id) {
-            return Optional.ofNullable(ids.get(id))
-                    .or(() -> firstUse(state, topic, id, moment.timeNanos()));
+            return Optional.ofNullable(ids.get(id)).or(() -> firstUse(state, topic, id, moment.timeNanos()));
         }
 
         private long offset(Part part) {
             if (part.deliverAtNanos > moment.timeNanos()) {
                 return SentId.DELAYED;
             }
-            long offset =
-                    ends.computeIfAbsent(
-                            part.partition, partition -> state.lane(topic, partition).end());
+            long offset = ends.computeIfAbsent(
+                    part.partition, partition -> state.lane(topic, partition).end());
             ends.put(part.partition, offset + part.batch.count());
             return offset;
         }

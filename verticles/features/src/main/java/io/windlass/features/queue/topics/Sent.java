@@ -27,15 +27,11 @@ import java.util.TreeMap;
 @Message(value = 0x0883, format = 2)
 public record Sent(Send cause, List<Put> puts) implements QueueEvent {
     /** The answer to the sender. */
-    public static final Result RESULT =
-            Result.of(
-                    Result.Member.of(
-                            "results",
-                            Shapes.list(
-                                    Result.of(
-                                            Result.Member.of("partition", Shapes.whole(0, 2)),
-                                            Result.Member.of("offset", Shapes.whole(0, 17))
-                                                    .orNull()))));
+    public static final Result RESULT = Result.of(Result.Member.of(
+            "results",
+            Shapes.list(Result.of(
+                    Result.Member.of("partition", Shapes.whole(0, 2)),
+                    Result.Member.of("offset", Shapes.whole(0, 17)).orNull()))));
 
     /**
      * The partition and offset of a part.
@@ -67,32 +63,23 @@ public record Sent(Send cause, List<Put> puts) implements QueueEvent {
         long idEnd = moment.timeNanos() + topic.terms().retention().nanos();
         if (id.isPresent()
                 && (put.offset == SentId.DELAYED
-                        || !state.messageIds.add(
-                                topic, id.get().message(), put.partition, put.offset, moment))) {
+                        || !state.messageIds.add(topic, id.get().message(), put.partition, put.offset, moment))) {
             state.sentIds.put(new SentId(id.get(), put.partition, put.offset, idEnd));
         }
         TopicPartition lane = state.lane(topic, put.partition);
         int bytes = sent.batch().size();
         if (put.offset == SentId.DELAYED) {
             state.delay(
-                    new Delayed(
-                            new Delayed.Id(moment.sequence(), part),
-                            lane.id(),
-                            bytes,
-                            sent.deliverAtNanos(),
-                            id),
+                    new Delayed(new Delayed.Id(moment.sequence(), part), lane.id(), bytes, sent.deliverAtNanos(), id),
                     lane);
         } else {
-            BatchLocation place =
-                    new BatchLocation(
-                            put.offset, moment.sequence(), part, bytes, moment.timeNanos());
+            BatchLocation place = new BatchLocation(put.offset, moment.sequence(), part, bytes, moment.timeNanos());
             state.append(
                     lane,
                     state.transactions.add(topic.id().tenant(), lane.id(), sent.batch(), place),
                     sent.batch().count());
             state.count(lane, sent.batch(), place);
-            state.timestamps.add(
-                    lane, place, sent.batch().count(), sent.batch().maxTimestampMillis());
+            state.timestamps.add(lane, place, sent.batch().count(), sent.batch().maxTimestampMillis());
         }
     }
 

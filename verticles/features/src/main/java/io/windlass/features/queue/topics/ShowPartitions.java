@@ -23,18 +23,21 @@ import java.util.function.Consumer;
 /** Reads the offset range and size of each partition of a topic. */
 public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowPartitions.Share> {
     /** All partitions of a topic. */
-    public record Told(@Property("The partitions.") List<Part> partitions)
-            implements RecordDocument {}
+    public record Told(@Property("The partitions.") List<Part> partitions) implements RecordDocument {}
 
     /** A partition. */
     public record Part(
-            @Property(value = "The number of the partition.", example = "2") int partition,
+            @Property(value = "The number of the partition.", example = "2")
+            int partition,
+
             @Property(value = "The start offset: the oldest retained one.", example = "0")
-                    long startOffset,
+            long startOffset,
+
             @Property(value = "The end offset, which the next new message gets.", example = "18")
-                    long endOffset,
+            long endOffset,
+
             @Property(value = "The size of the retained messages in bytes.", example = "4711")
-                    long bytes) {
+            long bytes) {
         /**
          * A lane that ran empty at the end of a page subtracts that page's last batch twice. {@link
          * Trimmed} is released, and must change the row as its release does.
@@ -56,7 +59,9 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
                 : Lookup.done(
                         found,
                         new Share(
-                                committed.lanesHere(row.get()).stream().map(Part::of).toList(),
+                                committed.lanesHere(row.get()).stream()
+                                        .map(Part::of)
+                                        .toList(),
                                 row.get().terms().partitions()));
     }
 
@@ -76,11 +81,10 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
 
             @Override
             public Optional<Answer> answer() {
-                List<Part> all =
-                        shares.stream()
-                                .flatMap(share -> share.parts.stream())
-                                .sorted(Comparator.comparingInt(Part::partition))
-                                .toList();
+                List<Part> all = shares.stream()
+                        .flatMap(share -> share.parts.stream())
+                        .sorted(Comparator.comparingInt(Part::partition))
+                        .toList();
                 return Optional.of(
                         shares.stream().allMatch(share -> share.count == all.size())
                                 ? Answer.done(new Told(all))

@@ -16,18 +16,15 @@ import java.util.function.Function;
 
 /** The creation or change of a topic. It keeps what it does not name. */
 public record TopicChange(
-        Topic.Id id,
-        Mode mode,
-        Optional<Integer> partitions,
-        Optional<Integer> maxDeliveries,
-        List<Edit> edits) {
+        Topic.Id id, Mode mode, Optional<Integer> partitions, Optional<Integer> maxDeliveries, List<Edit> edits) {
     private static final int CHARS_MAX = 100;
 
     /** The refusal that needs no rows. It comes first, and bounds the size of the command. */
     public Optional<Answer> fault() {
         Set<String> names = new HashSet<>();
         for (Edit edit : edits) {
-            String name = edit.name().substring(0, Math.min(CHARS_MAX, edit.name().length()));
+            String name =
+                    edit.name().substring(0, Math.min(CHARS_MAX, edit.name().length()));
             if (TopicSetting.named(name).isEmpty()) {
                 return Optional.of(TopicSetting.refusal(name, "is no setting of topics"));
             }
@@ -47,47 +44,30 @@ public record TopicChange(
      * @param before empty if there is none
      * @param then takes the result, in which a new topic has the number 0
      */
-    public <R> R over(
-            Optional<ConfiguredTopic> before,
-            Function<Answer, R> refuse,
-            Function<ConfiguredTopic, R> then) {
+    public <R> R over(Optional<ConfiguredTopic> before, Function<Answer, R> refuse, Function<ConfiguredTopic, R> then) {
         if (before.isPresent() ? mode == Mode.CREATE : mode == Mode.ALTER || mode == Mode.REPLACE) {
             return refuse.apply(
-                    Answer.rejected(
-                            before.isPresent()
-                                    ? QueueRejection.TOPIC_EXISTS
-                                    : QueueRejection.TOPIC_NOT_FOUND));
+                    Answer.rejected(before.isPresent() ? QueueRejection.TOPIC_EXISTS : QueueRejection.TOPIC_NOT_FOUND));
         }
-        Topic old =
-                before.map(ConfiguredTopic::topic)
-                        .orElseGet(
-                                () ->
-                                        new Topic(
-                                                id,
-                                                0,
-                                                new Topic.Terms(
-                                                        1,
-                                                        Topic.Retention.USUAL,
-                                                        Topic.Terms.USUAL_DELIVERIES)));
+        Topic old = before.map(ConfiguredTopic::topic)
+                .orElseGet(() ->
+                        new Topic(id, 0, new Topic.Terms(1, Topic.Retention.USUAL, Topic.Terms.USUAL_DELIVERIES)));
         int least = old.terms().partitions();
         if (partitions.orElse(least) < least) {
             return refuse.apply(PutTopic.cannotShrink(least));
         }
-        Read<TopicSettings> edited =
-                before.filter(one -> mode != Mode.REPLACE)
-                        .map(ConfiguredTopic::settings)
-                        .orElse(TopicSettings.USUAL)
-                        .edited(edits);
+        Read<TopicSettings> edited = before.filter(one -> mode != Mode.REPLACE)
+                .map(ConfiguredTopic::settings)
+                .orElse(TopicSettings.USUAL)
+                .edited(edits);
         if (edited instanceof Read.Bad<TopicSettings> bad) {
             return refuse.apply(bad.why());
         }
         TopicSettings settings = ((Read.Good<TopicSettings>) edited).value();
-        Topic.Terms terms =
-                new Topic.Terms(
-                        partitions.orElse(least),
-                        settings.retention(),
-                        maxDeliveries.orElse(old.terms().maxDeliveries()));
-        return then.apply(
-                ConfiguredTopic.of(new Topic(id, old.number(), terms), settings.config()));
+        Topic.Terms terms = new Topic.Terms(
+                partitions.orElse(least),
+                settings.retention(),
+                maxDeliveries.orElse(old.terms().maxDeliveries()));
+        return then.apply(ConfiguredTopic.of(new Topic(id, old.number(), terms), settings.config()));
     }
 }

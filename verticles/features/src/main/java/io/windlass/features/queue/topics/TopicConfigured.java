@@ -14,8 +14,7 @@ import io.windlass.kernel.rule.Moment;
  * @param number identifies the topic in other rows
  */
 @Message(value = 0x08B0, format = 3)
-public record TopicConfigured(
-        ConfigureTopic cause, int number, Topic.Terms terms, TopicConfig config, boolean isNew)
+public record TopicConfigured(ConfigureTopic cause, int number, Topic.Terms terms, TopicConfig config, boolean isNew)
         implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {

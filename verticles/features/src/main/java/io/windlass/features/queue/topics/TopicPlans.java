@@ -47,33 +47,21 @@ public final class TopicPlans {
         IntFunction<Command<Topics>> command =
                 logs -> CONDITIONS.guard(new ConfigureTopic(change, spreads ? logs : 1), tags);
         Verb.Intent<Topics> intent =
-                intent(
-                        change.id(),
-                        command.apply(1),
-                        logs -> spread(change.id(), command.apply(logs)));
-        return count ->
-                change.fault()
-                        .<Plan.Step<Topics>>map(Plan.Done::new)
-                        .orElseGet(
-                                () ->
-                                        new Plan.Execute<>(
-                                                intent,
-                                                answer ->
-                                                        answer.equals(FormatFeature.TOO_NEW)
-                                                                        && tags.isEmpty()
-                                                                ? read(
-                                                                        change,
-                                                                        count,
-                                                                        TopicPlans::inFormat2)
-                                                                : new Plan.Done<>(answer)));
+                intent(change.id(), command.apply(1), logs -> spread(change.id(), command.apply(logs)));
+        return count -> change.fault()
+                .<Plan.Step<Topics>>map(Plan.Done::new)
+                .orElseGet(() -> new Plan.Execute<>(
+                        intent,
+                        answer -> answer.equals(FormatFeature.TOO_NEW) && tags.isEmpty()
+                                ? read(change, count, TopicPlans::inFormat2)
+                                : new Plan.Done<>(answer)));
     }
 
     /** Tells whether a change would be refused. */
     public static Plan<Topics> check(TopicChange change) {
-        return count ->
-                change.fault()
-                        .<Plan.Step<Topics>>map(Plan.Done::new)
-                        .orElseGet(() -> read(change, count, after -> new Plan.Done<>(Logs.DONE)));
+        return count -> change.fault()
+                .<Plan.Step<Topics>>map(Plan.Done::new)
+                .orElseGet(() -> read(change, count, after -> new Plan.Done<>(Logs.DONE)));
     }
 
     private static Plan.Step<Topics> read(
@@ -89,12 +77,11 @@ public final class TopicPlans {
     /** During an upgrade a topic has no config, and a new one stays in its home. */
     private static Plan.Step<Topics> inFormat2(ConfiguredTopic after) {
         Topic.Terms terms = after.topic().terms();
-        PutTopic put =
-                new PutTopic(
-                        after.topic().id(),
-                        Optional.of(terms.partitions()),
-                        terms.retention(),
-                        Optional.of(terms.maxDeliveries()));
+        PutTopic put = new PutTopic(
+                after.topic().id(),
+                Optional.of(terms.partitions()),
+                terms.retention(),
+                Optional.of(terms.maxDeliveries()));
         return after.settings().fitsFormat2()
                 ? execute(put.id(), put, Plan.Done::new)
                 : new Plan.Done<>(FormatFeature.TOO_NEW);
@@ -104,10 +91,9 @@ public final class TopicPlans {
         return execute(
                 id,
                 command,
-                answer ->
-                        answer.equals(ConfigureTopic.STILL_THERE)
-                                ? new Plan.Retry<>(() -> spread(id, command), answer)
-                                : whenCopied(id, answer));
+                answer -> answer.equals(ConfigureTopic.STILL_THERE)
+                        ? new Plan.Retry<>(() -> spread(id, command), answer)
+                        : whenCopied(id, answer));
     }
 
     public static Verb.Intent<Topics> remove(RemoveTopic remove) {
@@ -118,13 +104,10 @@ public final class TopicPlans {
     public static Verb.Intent<Topics> remove(RemoveTopic remove, Optional<String> tags) {
         Command<Topics> command = CONDITIONS.guard(remove, tags);
         return intent(
-                remove.id(),
-                command,
-                logs -> execute(remove.id(), command, answer -> whenCopied(remove.id(), answer)));
+                remove.id(), command, logs -> execute(remove.id(), command, answer -> whenCopied(remove.id(), answer)));
     }
 
-    private static Verb.Intent<Topics> intent(
-            Topic.Id id, Command<Topics> command, Plan<Topics> plan) {
+    private static Verb.Intent<Topics> intent(Topic.Id id, Command<Topics> command, Plan<Topics> plan) {
         return new Verb.Intent<>(id.route(), command, Optional.empty(), Optional.of(first -> plan));
     }
 
@@ -137,29 +120,18 @@ public final class TopicPlans {
     public static List<Errand<Topics>> errands(Topics rows) {
         Spreads spreads = rows.spreads;
         List<Errand<Topics>> errands = new ArrayList<>();
-        spreads.others()
-                .forEach(
-                        log -> {
-                            List<Spreads.Change> changes =
-                                    spreads.after(spreads.copiedTo(log))
-                                            .limit(CHANGES_MAX)
-                                            .toList();
-                            if (!changes.isEmpty()) {
-                                Route home = changes.get(0).id().route();
-                                errands.add(
-                                        new Errand<>(
-                                                home.shifted(log - spreads.index()),
-                                                new CopyTopics(
-                                                        spreads.index(),
-                                                        log,
-                                                        spreads.logs(),
-                                                        changes),
-                                                home,
-                                                new ConfirmCopies(
-                                                        log,
-                                                        changes.get(changes.size() - 1).number())));
-                            }
-                        });
+        spreads.others().forEach(log -> {
+            List<Spreads.Change> changes =
+                    spreads.after(spreads.copiedTo(log)).limit(CHANGES_MAX).toList();
+            if (!changes.isEmpty()) {
+                Route home = changes.get(0).id().route();
+                errands.add(new Errand<>(
+                        home.shifted(log - spreads.index()),
+                        new CopyTopics(spreads.index(), log, spreads.logs(), changes),
+                        home,
+                        new ConfirmCopies(log, changes.get(changes.size() - 1).number())));
+            }
+        });
         return errands;
     }
 
@@ -177,33 +149,23 @@ public final class TopicPlans {
         List<Errand<Topics>> errands = new ArrayList<>();
         return new Plan.Query<>(
                 new Verb.Inquiry<>(id.route(), new FindErrands(id).into(errands::addAll)),
-                orUnderWay(
-                        () ->
-                                errands.isEmpty()
-                                        ? new Plan.Done<>(answer)
-                                        : run(errands.iterator(), () -> whenCopied(id, answer))));
+                orUnderWay(() -> errands.isEmpty()
+                        ? new Plan.Done<>(answer)
+                        : run(errands.iterator(), () -> whenCopied(id, answer))));
     }
 
-    private static Plan.Step<Topics> run(
-            Iterator<Errand<Topics>> rest, Supplier<Plan.Step<Topics>> then) {
+    private static Plan.Step<Topics> run(Iterator<Errand<Topics>> rest, Supplier<Plan.Step<Topics>> then) {
         if (!rest.hasNext()) {
             return then.get();
         }
         Errand<Topics> errand = rest.next();
         return new Plan.Execute<>(
                 new Verb.Intent<>(errand.to(), errand.command()),
-                orUnderWay(
-                        () ->
-                                new Plan.Execute<>(
-                                        new Verb.Intent<>(errand.from(), errand.then()),
-                                        orUnderWay(() -> run(rest, then)))));
+                orUnderWay(() -> new Plan.Execute<>(
+                        new Verb.Intent<>(errand.from(), errand.then()), orUnderWay(() -> run(rest, then)))));
     }
 
-    private static Function<Answer, Plan.Step<Topics>> orUnderWay(
-            Supplier<Plan.Step<Topics>> next) {
-        return answer ->
-                answer instanceof Answer.Accepted
-                        ? next.get()
-                        : new Plan.Done<>(Unavailable.UNDER_WAY);
+    private static Function<Answer, Plan.Step<Topics>> orUnderWay(Supplier<Plan.Step<Topics>> next) {
+        return answer -> answer instanceof Answer.Accepted ? next.get() : new Plan.Done<>(Unavailable.UNDER_WAY);
     }
 }

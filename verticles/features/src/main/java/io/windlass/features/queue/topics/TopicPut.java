@@ -15,8 +15,7 @@ import io.windlass.kernel.rule.Moment;
  * @param isNew whether it was created rather than updated
  */
 @Message(value = 0x0881, format = 2)
-public record TopicPut(PutTopic cause, int number, Topic.Terms terms, boolean isNew)
-        implements QueueEvent {
+public record TopicPut(PutTopic cause, int number, Topic.Terms terms, boolean isNew) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         state.put(topic());

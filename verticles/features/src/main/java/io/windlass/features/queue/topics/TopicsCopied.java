@@ -12,11 +12,7 @@ import io.windlass.kernel.rule.Moment;
 public record TopicsCopied(CopyTopics cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
-        cause.missing(state)
-                .forEach(
-                        change ->
-                                state.spreads.copy(
-                                        change, cause.home(), cause.log(), cause.logs()));
+        cause.missing(state).forEach(change -> state.spreads.copy(change, cause.home(), cause.log(), cause.logs()));
     }
 
     @Override

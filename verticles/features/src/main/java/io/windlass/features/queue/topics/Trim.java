@@ -15,7 +15,8 @@ public record Trim(TopicPartition.Id lane) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<TopicPartition> found = state.lane(lane);
-        long start = found.map(one -> state.expiredBefore(one, moment.timeNanos())).orElse(0L);
+        long start =
+                found.map(one -> state.expiredBefore(one, moment.timeNanos())).orElse(0L);
         return found.isPresent() && start > found.get().start()
                 ? Outcome.logged(new Trimmed(this, start))
                 : Outcome.answered(Answer.done(out -> {}));

@@ -18,23 +18,20 @@ import io.windlass.kernel.rule.Outcome;
  * @param keeping its retention at that time
  */
 @Message(value = 0x0817, format = 3)
-public record TrimStored(
-        TopicPartition.Id lane, long start, TopicPartition.Keeping keeping, LaneIndex.Expiry expiry)
+public record TrimStored(TopicPartition.Id lane, long start, TopicPartition.Keeping keeping, LaneIndex.Expiry expiry)
         implements FreeingCommand {
     /** Reads the index of a lane from its start, on a worker. */
     public static TrimStored of(LaneIndex index, LoggedEvents<Topics> log, long nowNanos) {
         TopicPartition lane = index.lane();
-        return new TrimStored(
-                lane.id(), lane.start(), lane.keeping(), index.expiry(new QueueLog(log), nowNanos));
+        return new TrimStored(lane.id(), lane.start(), lane.keeping(), index.expiry(new QueueLog(log), nowNanos));
     }
 
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        boolean isUnchanged =
-                state.lane(lane)
-                        .filter(found -> found.start() == start && found.keeping().equals(keeping))
-                        .filter(found -> state.compactions.of(found).version() == expiry.version())
-                        .isPresent();
+        boolean isUnchanged = state.lane(lane)
+                .filter(found -> found.start() == start && found.keeping().equals(keeping))
+                .filter(found -> state.compactions.of(found).version() == expiry.version())
+                .isPresent();
         return isUnchanged && expiry.first().offset() > start
                 ? Outcome.logged(new StoredTrimmed(this))
                 : Outcome.answered(Logs.DONE);

@@ -74,18 +74,14 @@ public sealed interface CoordinatorCommand extends QueueCommand {
                 }
                 next = new Session(producer, 0);
             }
-            return Outcome.logged(
-                    new CoordinatorEvent.TransactionsInitialized(
-                            this,
-                            row.with(next, asker, timeoutMillis)
-                                    .ended(Phase.EMPTY, List.of(), moment.timeNanos())));
+            return Outcome.logged(new CoordinatorEvent.TransactionsInitialized(
+                    this, row.with(next, asker, timeoutMillis).ended(Phase.EMPTY, List.of(), moment.timeNanos())));
         }
     }
 
     /** Begins a transaction unless one is ongoing, and adds logs to it. */
     @Message(value = 0x0842, format = 3)
-    record ExtendTransaction(Transaction.Id id, Session session, List<Integer> logs)
-            implements CoordinatorCommand {
+    record ExtendTransaction(Transaction.Id id, Session session, List<Integer> logs) implements CoordinatorCommand {
         /** It adds no row for a known producer, which may only want to commit offsets. */
         @Override
         public boolean isFreeing(Topics state, boolean hasReserve) {
@@ -94,27 +90,22 @@ public sealed interface CoordinatorCommand extends QueueCommand {
 
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
-            return as(
-                    state,
-                    id,
-                    session,
-                    row -> {
-                        if (row.isEnding()) {
-                            return Outcome.refused(QueueRejection.TRANSACTION_ENDING);
-                        }
-                        Transaction after = row.extended(logs, moment.timeNanos());
-                        if (after.equals(row)) {
-                            return Outcome.answered(CoordinatorEvent.answer(row));
-                        }
-                        QueueEvent event = new CoordinatorEvent.TransactionExtended(this, after);
-                        return logs.contains(HERE)
-                                ? behind(
-                                        ParticipantCommand.EnlistProducer.of(
-                                                        id, session, after.serial())
-                                                .decide(state, moment),
-                                        event)
-                                : Outcome.logged(event);
-                    });
+            return as(state, id, session, row -> {
+                if (row.isEnding()) {
+                    return Outcome.refused(QueueRejection.TRANSACTION_ENDING);
+                }
+                Transaction after = row.extended(logs, moment.timeNanos());
+                if (after.equals(row)) {
+                    return Outcome.answered(CoordinatorEvent.answer(row));
+                }
+                QueueEvent event = new CoordinatorEvent.TransactionExtended(this, after);
+                return logs.contains(HERE)
+                        ? behind(
+                                ParticipantCommand.EnlistProducer.of(id, session, after.serial())
+                                        .decide(state, moment),
+                                event)
+                        : Outcome.logged(event);
+            });
         }
     }
 
@@ -125,23 +116,15 @@ public sealed interface CoordinatorCommand extends QueueCommand {
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
             Phase outcome = isCommit ? Phase.COMMITTED : Phase.ABORTED;
-            return as(
-                    state,
-                    id,
-                    session,
-                    row -> {
-                        if (row.phase() == Phase.ONGOING) {
-                            return end(
-                                    state,
-                                    row,
-                                    outcome,
-                                    moment,
-                                    after -> new CoordinatorEvent.TransactionEnded(this, after));
-                        }
-                        return row.phase() == outcome
-                                ? Outcome.answered(CoordinatorEvent.answer(row))
-                                : Outcome.refused(QueueRejection.TRANSACTION_NOT_OPEN);
-                    });
+            return as(state, id, session, row -> {
+                if (row.phase() == Phase.ONGOING) {
+                    return end(
+                            state, row, outcome, moment, after -> new CoordinatorEvent.TransactionEnded(this, after));
+                }
+                return row.phase() == outcome
+                        ? Outcome.answered(CoordinatorEvent.answer(row))
+                        : Outcome.refused(QueueRejection.TRANSACTION_NOT_OPEN);
+            });
         }
     }
 
@@ -153,26 +136,19 @@ public sealed interface CoordinatorCommand extends QueueCommand {
     record ExpireTransaction(Transaction.Id id) implements CoordinatorCommand, FreeingCommand {
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
-            Function<Transaction, QueueEvent> event =
-                    after -> new CoordinatorEvent.TransactionExpired(this, after);
+            Function<Transaction, QueueEvent> event = after -> new CoordinatorEvent.TransactionExpired(this, after);
             return state.transactions
                     .ids
                     .find(id)
                     .filter(row -> !row.isEnding() && row.dueAtNanos() <= moment.timeNanos())
-                    .map(
-                            row ->
-                                    row.phase() == Phase.ONGOING
-                                            ? end(
-                                                    state,
-                                                    row.with(
-                                                            row.session().next(),
-                                                            Session.NONE,
-                                                            row.timeoutMillis()),
-                                                    Phase.ABORTED,
-                                                    moment,
-                                                    event)
-                                            : Outcome.<Topics>logged(
-                                                    event.apply(Transaction.unused(id))))
+                    .map(row -> row.phase() == Phase.ONGOING
+                            ? end(
+                                    state,
+                                    row.with(row.session().next(), Session.NONE, row.timeoutMillis()),
+                                    Phase.ABORTED,
+                                    moment,
+                                    event)
+                            : Outcome.<Topics>logged(event.apply(Transaction.unused(id))))
                     .orElseGet(() -> Outcome.answered(Logs.DONE));
         }
     }
@@ -189,36 +165,21 @@ public sealed interface CoordinatorCommand extends QueueCommand {
             return state.transactions
                     .ids
                     .find(id)
-                    .filter(
-                            row ->
-                                    row.isEnding()
-                                            && row.session().equals(session)
-                                            && row.serial() == serial
-                                            && logs.stream().anyMatch(row.logs()::contains))
-                    .map(
-                            row ->
-                                    Outcome.<Topics>logged(
-                                            new CoordinatorEvent.MarkersConfirmed(
-                                                    this,
-                                                    row.ended(
-                                                            row.phase(),
-                                                            logs,
-                                                            moment.timeNanos()))))
+                    .filter(row -> row.isEnding()
+                            && row.session().equals(session)
+                            && row.serial() == serial
+                            && logs.stream().anyMatch(row.logs()::contains))
+                    .map(row -> Outcome.<Topics>logged(new CoordinatorEvent.MarkersConfirmed(
+                            this, row.ended(row.phase(), logs, moment.timeNanos()))))
                     .orElseGet(() -> Outcome.answered(Logs.DONE));
         }
     }
 
     /** Decides by {@code rule} if the session has the id. */
     private static Outcome<Topics> as(
-            Topics state,
-            Transaction.Id id,
-            Session session,
-            Function<Transaction, Outcome<Topics>> rule) {
+            Topics state, Transaction.Id id, Session session, Function<Transaction, Outcome<Topics>> rule) {
         Optional<Transaction> row =
-                state.transactions
-                        .ids
-                        .find(id)
-                        .filter(one -> one.session().producer() == session.producer());
+                state.transactions.ids.find(id).filter(one -> one.session().producer() == session.producer());
         if (row.isEmpty()) {
             return Outcome.refused(QueueRejection.PRODUCER_UNKNOWN);
         }
@@ -228,16 +189,10 @@ public sealed interface CoordinatorCommand extends QueueCommand {
     }
 
     private static Outcome<Topics> end(
-            Topics state,
-            Transaction row,
-            Phase outcome,
-            Moment moment,
-            Function<Transaction, QueueEvent> event) {
+            Topics state, Transaction row, Phase outcome, Moment moment, Function<Transaction, QueueEvent> event) {
         Transaction after = row.ended(outcome, List.of(HERE), moment.timeNanos());
         return row.logs().contains(HERE)
-                ? behind(
-                        ParticipantCommand.WriteMarkers.of(after).decide(state, moment),
-                        event.apply(after))
+                ? behind(ParticipantCommand.WriteMarkers.of(after).decide(state, moment), event.apply(after))
                 : Outcome.logged(event.apply(after));
     }
 

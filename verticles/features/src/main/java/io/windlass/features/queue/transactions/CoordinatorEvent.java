@@ -23,13 +23,12 @@ public sealed interface CoordinatorEvent extends QueueEvent {
 
     /** The answer from which a plan takes its next step. */
     static Answer answer(Transaction row) {
-        return Answer.done(
-                out -> {
-                    out.number("producer", row.session().producer());
-                    out.number("epoch", row.session().epoch());
-                    out.number("serial", row.serial());
-                    out.number("unmarked", row.isEnding() ? row.logs().size() : 0);
-                });
+        return Answer.done(out -> {
+            out.number("producer", row.session().producer());
+            out.number("epoch", row.session().epoch());
+            out.number("serial", row.serial());
+            out.number("unmarked", row.isEnding() ? row.logs().size() : 0);
+        });
     }
 
     /** A producer has got the id, and fenced the one before it. */
@@ -44,8 +43,7 @@ public sealed interface CoordinatorEvent extends QueueEvent {
 
     /** A producer has committed or aborted its transaction. */
     @Message(value = 0x08C3, format = 3)
-    record TransactionEnded(CoordinatorCommand.EndTransaction cause, Transaction after)
-            implements CoordinatorEvent {}
+    record TransactionEnded(CoordinatorCommand.EndTransaction cause, Transaction after) implements CoordinatorEvent {}
 
     /** A transaction was aborted for its age, or an unused id was forgotten. */
     @Message(value = 0x08C4, format = 3)
@@ -63,6 +61,5 @@ public sealed interface CoordinatorEvent extends QueueEvent {
 
     /** Other logs have the markers of a transaction. */
     @Message(value = 0x08C5, format = 3)
-    record MarkersConfirmed(CoordinatorCommand.ConfirmMarkers cause, Transaction after)
-            implements CoordinatorEvent {}
+    record MarkersConfirmed(CoordinatorCommand.ConfirmMarkers cause, Transaction after) implements CoordinatorEvent {}
 }

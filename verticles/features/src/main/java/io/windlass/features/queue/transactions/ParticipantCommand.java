@@ -25,8 +25,7 @@ public sealed interface ParticipantCommand extends QueueCommand {
     @Message(value = 0x0846, format = 3)
     record EnlistProducer(Enlistment.Id id, int epoch, long serial) implements ParticipantCommand {
         static EnlistProducer of(Transaction.Id id, Transaction.Session session, long serial) {
-            return new EnlistProducer(
-                    new Enlistment.Id(id.tenant(), session.producer()), session.epoch(), serial);
+            return new EnlistProducer(new Enlistment.Id(id.tenant(), session.producer()), session.epoch(), serial);
         }
 
         @Override
@@ -52,8 +51,7 @@ public sealed interface ParticipantCommand extends QueueCommand {
 
     /** Keeps offsets of a group until their transaction ends. */
     @Message(value = 0x0847, format = 3)
-    record StageOffsets(
-            Enlistment.Id id, int epoch, String group, List<ReaderGroups.Committed> offsets)
+    record StageOffsets(Enlistment.Id id, int epoch, String group, List<ReaderGroups.Committed> offsets)
             implements ParticipantCommand {
         private static final int NOTE_CHARS_MAX = 4_096;
 
@@ -76,8 +74,8 @@ public sealed interface ParticipantCommand extends QueueCommand {
         }
 
         private Optional<QueueRejection> refusal(Topics state) {
-            Set<Progress.Id> all =
-                    new HashSet<>(state.transactions.enlistments.find(id).orElseThrow().offsets());
+            Set<Progress.Id> all = new HashSet<>(
+                    state.transactions.enlistments.find(id).orElseThrow().offsets());
             for (ReaderGroups.Committed one : offsets) {
                 Optional<TopicPartition> lane = state.lane(id.tenant(), one.lane());
                 if (lane.isEmpty()) {
@@ -117,20 +115,16 @@ public sealed interface ParticipantCommand extends QueueCommand {
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
             Optional<Enlistment> row = state.transactions.enlistments.find(id);
-            if (row.filter(
-                            one ->
-                                    one.serial() > serial
-                                            || (one.serial() == serial && !one.isOpen()))
+            if (row.filter(one -> one.serial() > serial || (one.serial() == serial && !one.isOpen()))
                     .isPresent()) {
                 return Outcome.answered(Logs.DONE);
             }
-            List<ParticipantEvent.Marker> markers =
-                    row.stream()
-                            .flatMap(one -> one.lanes().stream())
-                            .flatMap(lane -> state.lane(lane).stream())
-                            .filter(lane -> !lane.keeping().isDeleted())
-                            .map(lane -> new ParticipantEvent.Marker(lane.id(), lane.end()))
-                            .toList();
+            List<ParticipantEvent.Marker> markers = row.stream()
+                    .flatMap(one -> one.lanes().stream())
+                    .flatMap(lane -> state.lane(lane).stream())
+                    .filter(lane -> !lane.keeping().isDeleted())
+                    .map(lane -> new ParticipantEvent.Marker(lane.id(), lane.end()))
+                    .toList();
             return Outcome.logged(new ParticipantEvent.MarkersWritten(this, markers));
         }
     }

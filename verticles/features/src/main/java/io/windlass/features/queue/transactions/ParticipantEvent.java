@@ -28,8 +28,7 @@ public sealed interface ParticipantEvent extends QueueEvent {
     record ProducerEnlisted(ParticipantCommand.EnlistProducer cause) implements ParticipantEvent {
         @Override
         public void evolve(Topics state, Moment moment) {
-            state.transactions.enlistments.put(
-                    Enlistment.open(cause.id(), cause.epoch(), cause.serial()));
+            state.transactions.enlistments.put(Enlistment.open(cause.id(), cause.epoch(), cause.serial()));
         }
     }
 
@@ -59,38 +58,32 @@ public sealed interface ParticipantEvent extends QueueEvent {
                         state.lane(marker.lane()).orElseThrow(),
                         cause.id().producer(),
                         cause.isCommit(),
-                        new BatchLocation(
-                                marker.offset(), moment.sequence(), 0, bytes, moment.timeNanos()));
+                        new BatchLocation(marker.offset(), moment.sequence(), 0, bytes, moment.timeNanos()));
             }
             state.transactions.end(
-                    Enlistment.closed(
-                            cause.id(), cause.epoch(), cause.serial(), moment.timeNanos()),
+                    Enlistment.closed(cause.id(), cause.epoch(), cause.serial(), moment.timeNanos()),
                     cause.isCommit(),
                     moment);
         }
 
         @Override
         public LoggedBatch batch(BatchLocation place) {
-            return new LoggedBatch(
-                    place.offset(), batch(place.timeNanos() / BatchLocation.NANOS_PER_MILLI));
+            return new LoggedBatch(place.offset(), batch(place.timeNanos() / BatchLocation.NANOS_PER_MILLI));
         }
 
         private Batch batch(long timeMillis) {
-            return EmptyBatches.marker(
-                    cause.id().producer(), cause.epoch(), cause.isCommit(), timeMillis);
+            return EmptyBatches.marker(cause.id().producer(), cause.epoch(), cause.isCommit(), timeMillis);
         }
 
         @Override
         public boolean isRetained(RetainedMessages messages, long sequence) {
-            return markers.stream()
-                    .anyMatch(marker -> messages.has(marker.lane(), marker.offset() + 1, sequence));
+            return markers.stream().anyMatch(marker -> messages.has(marker.lane(), marker.offset() + 1, sequence));
         }
     }
 
     /** A producer was forgotten. */
     @Message(value = 0x08C9, format = 3)
-    record EnlistmentForgotten(ParticipantCommand.ForgetEnlistment cause)
-            implements ParticipantEvent {
+    record EnlistmentForgotten(ParticipantCommand.ForgetEnlistment cause) implements ParticipantEvent {
         @Override
         public void evolve(Topics state, Moment moment) {
             state.transactions.enlistments.remove(cause.id());

@@ -44,31 +44,24 @@ public final class TransactionPlans {
      */
     public static Plan.Step<Topics> init(
             Logs logs, CoordinatorCommand.InitTransactions init, Verb.Intent<Topics> numbering) {
-        return new Plan.Submit<>(
-                logs.of(init.id().name()),
-                init,
-                answer -> {
-                    if (answer instanceof Answer.Accepted
-                            && AnswerNumbers.of(answer, "producer") < 0) {
-                        return new Plan.Execute<>(
-                                numbering,
-                                numbered ->
-                                        numbered instanceof Answer.Accepted
-                                                ? init(
-                                                        logs,
-                                                        new CoordinatorCommand.InitTransactions(
-                                                                init.id(),
-                                                                init.timeoutMillis(),
-                                                                init.asker(),
-                                                                AnswerNumbers.of(
-                                                                        numbered, "producer")),
-                                                        numbering)
-                                                : new Plan.Done<>(numbered));
-                    }
-                    boolean isUsable =
-                            AnswerNumbers.of(answer, "epoch") <= CoordinatorCommand.EPOCH_MAX;
-                    return whenMarked(logs, init.id(), answer, isUsable ? answer : ENDING, ENDING);
-                });
+        return new Plan.Submit<>(logs.of(init.id().name()), init, answer -> {
+            if (answer instanceof Answer.Accepted && AnswerNumbers.of(answer, "producer") < 0) {
+                return new Plan.Execute<>(
+                        numbering,
+                        numbered -> numbered instanceof Answer.Accepted
+                                ? init(
+                                        logs,
+                                        new CoordinatorCommand.InitTransactions(
+                                                init.id(),
+                                                init.timeoutMillis(),
+                                                init.asker(),
+                                                AnswerNumbers.of(numbered, "producer")),
+                                        numbering)
+                                : new Plan.Done<>(numbered));
+            }
+            boolean isUsable = AnswerNumbers.of(answer, "epoch") <= CoordinatorCommand.EPOCH_MAX;
+            return whenMarked(logs, init.id(), answer, isUsable ? answer : ENDING, ENDING);
+        });
     }
 
     /**
@@ -76,13 +69,10 @@ public final class TransactionPlans {
      */
     public static Plan.Step<Topics> end(Logs logs, CoordinatorCommand.EndTransaction end) {
         return new Plan.Submit<>(
-                logs.of(end.id().name()),
-                end,
-                answer -> whenMarked(logs, end.id(), answer, answer, answer));
+                logs.of(end.id().name()), end, answer -> whenMarked(logs, end.id(), answer, answer, answer));
     }
 
-    private record FindTransaction(Transaction.Id id)
-            implements RowLookup<Topics, Optional<Transaction>> {
+    private record FindTransaction(Transaction.Id id) implements RowLookup<Topics, Optional<Transaction>> {
         @Override
         public Optional<Transaction> read(Topics rows, Moment now) {
             return rows.transactions.ids.find(id);
@@ -99,35 +89,23 @@ public final class TransactionPlans {
             return new Plan.Done<>(done);
         }
         return Plan.after(
-                logs.lookUp(
-                        List.of(id),
-                        Transaction.Id::name,
-                        FindTransaction::new,
-                        found -> mark(logs, found.get(0))),
+                logs.lookUp(List.of(id), Transaction.Id::name, FindTransaction::new, found -> mark(logs, found.get(0))),
                 last -> new Plan.Done<>(last instanceof Answer.Accepted ? done : otherwise));
     }
 
     private static Plan.Step<Topics> mark(Logs logs, Optional<Transaction> found) {
         Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
-        found.filter(Transaction::isEnding)
-                .ifPresent(
-                        row -> {
-                            int coordinator = logs.of(row.id().name());
-                            row.logs()
-                                    .forEach(
-                                            log ->
-                                                    commands.put(
-                                                            (coordinator + log) % logs.count(),
-                                                            ParticipantCommand.WriteMarkers.of(
-                                                                    row)));
-                            commands.put(
-                                    coordinator, TransactionTimers.confirmation(row, row.logs()));
-                        });
+        found.filter(Transaction::isEnding).ifPresent(row -> {
+            int coordinator = logs.of(row.id().name());
+            row.logs()
+                    .forEach(log ->
+                            commands.put((coordinator + log) % logs.count(), ParticipantCommand.WriteMarkers.of(row)));
+            commands.put(coordinator, TransactionTimers.confirmation(row, row.logs()));
+        });
         return Logs.submit(commands, answers -> new Plan.Done<>(Logs.DONE));
     }
 
-    private record HasLane(int tenant, Broker.NamedPartition lane)
-            implements RowLookup<Topics, Boolean> {
+    private record HasLane(int tenant, Broker.NamedPartition lane) implements RowLookup<Topics, Boolean> {
         @Override
         public Boolean read(Topics rows, Moment now) {
             return rows.lane(tenant, lane).isPresent();
@@ -146,52 +124,34 @@ public final class TransactionPlans {
             List<Broker.NamedPartition> lanes,
             Consumer<List<Broker.NamedPartition>> missing,
             Supplier<Plan.Step<Topics>> then) {
-        return logs.lookUpLanes(
-                lanes,
-                lane -> lane,
-                lane -> new HasLane(logs.tenant(), lane),
-                exist -> {
-                    if (!exist.contains(false)) {
-                        return enlist(
-                                logs, id, session, logs.split(lanes, lane -> lane).keySet(), then);
-                    }
-                    missing.accept(
-                            IntStream.range(0, lanes.size())
-                                    .filter(i -> !exist.get(i))
-                                    .mapToObj(lanes::get)
-                                    .toList());
-                    return new Plan.Done<>(Answer.rejected(QueueRejection.PARTITION_NOT_FOUND));
-                });
+        return logs.lookUpLanes(lanes, lane -> lane, lane -> new HasLane(logs.tenant(), lane), exist -> {
+            if (!exist.contains(false)) {
+                return enlist(logs, id, session, logs.split(lanes, lane -> lane).keySet(), then);
+            }
+            missing.accept(IntStream.range(0, lanes.size())
+                    .filter(i -> !exist.get(i))
+                    .mapToObj(lanes::get)
+                    .toList());
+            return new Plan.Done<>(Answer.rejected(QueueRejection.PARTITION_NOT_FOUND));
+        });
     }
 
     private static Plan.Step<Topics> enlist(
-            Logs logs,
-            Transaction.Id id,
-            Session session,
-            Set<Integer> wanted,
-            Supplier<Plan.Step<Topics>> then) {
+            Logs logs, Transaction.Id id, Session session, Set<Integer> wanted, Supplier<Plan.Step<Topics>> then) {
         int coordinator = logs.of(id.name());
-        List<Integer> shifts =
-                wanted.stream().map(log -> Math.floorMod(log - coordinator, logs.count())).toList();
-        return new Plan.Submit<>(
-                coordinator,
-                new CoordinatorCommand.ExtendTransaction(id, session, shifts),
-                answer -> {
-                    if (!(answer instanceof Answer.Accepted)) {
-                        return new Plan.Done<>(answer);
-                    }
-                    Map<Integer, QueueCommand> commands = new TreeMap<>();
-                    wanted.forEach(
-                            log ->
-                                    commands.put(
-                                            log,
-                                            ParticipantCommand.EnlistProducer.of(
-                                                    id,
-                                                    session,
-                                                    AnswerNumbers.of(answer, "serial"))));
-                    commands.remove(coordinator);
-                    return Logs.submit(commands, answers -> then.get());
-                });
+        List<Integer> shifts = wanted.stream()
+                .map(log -> Math.floorMod(log - coordinator, logs.count()))
+                .toList();
+        return new Plan.Submit<>(coordinator, new CoordinatorCommand.ExtendTransaction(id, session, shifts), answer -> {
+            if (!(answer instanceof Answer.Accepted)) {
+                return new Plan.Done<>(answer);
+            }
+            Map<Integer, QueueCommand> commands = new TreeMap<>();
+            wanted.forEach(log -> commands.put(
+                    log, ParticipantCommand.EnlistProducer.of(id, session, AnswerNumbers.of(answer, "serial"))));
+            commands.remove(coordinator);
+            return Logs.submit(commands, answers -> then.get());
+        });
     }
 
     /**
@@ -207,34 +167,22 @@ public final class TransactionPlans {
         Enlistment.Id producer = new Enlistment.Id(id.tenant(), session.producer());
         Map<Integer, QueueCommand> commands = new TreeMap<>();
         logs.split(offsets, ReaderGroups.Committed::lane)
-                .forEach(
-                        (log, part) ->
-                                commands.put(
-                                        log,
-                                        new ParticipantCommand.StageOffsets(
-                                                producer,
-                                                session.epoch(),
-                                                member.group().group(),
-                                                part)));
+                .forEach((log, part) -> commands.put(
+                        log,
+                        new ParticipantCommand.StageOffsets(
+                                producer, session.epoch(), member.group().group(), part)));
         List<Broker.NamedPartition> lanes =
                 offsets.stream().map(ReaderGroups.Committed::lane).toList();
         Supplier<Plan.Step<Topics>> staging =
-                () ->
-                        Logs.submit(
-                                commands,
-                                answers ->
-                                        asMember(logs, member, () -> new Plan.Done<>(Logs.DONE)));
-        return asMember(
-                logs, member, () -> extend(logs, id, session, lanes, missing -> {}, staging));
+                () -> Logs.submit(commands, answers -> asMember(logs, member, () -> new Plan.Done<>(Logs.DONE)));
+        return asMember(logs, member, () -> extend(logs, id, session, lanes, missing -> {}, staging));
     }
 
-    private record CheckMember(ReaderGroups.MemberId member)
-            implements RowLookup<Topics, Optional<QueueRejection>> {
+    private record CheckMember(ReaderGroups.MemberId member) implements RowLookup<Topics, Optional<QueueRejection>> {
         @Override
         public Optional<QueueRejection> read(Topics rows, Moment now) {
-            Group group =
-                    rows.readers.group(
-                            new Group.Id(member.group().tenant(), member.group().group()));
+            Group group = rows.readers.group(
+                    new Group.Id(member.group().tenant(), member.group().group()));
             if (rows.readers.member(group, member.id()).isEmpty()) {
                 return Optional.of(QueueRejection.MEMBER_UNKNOWN);
             }
@@ -254,10 +202,8 @@ public final class TransactionPlans {
                 List.of(member),
                 one -> one.group().group(),
                 CheckMember::new,
-                found ->
-                        found.get(0)
-                                .<Plan.Step<Topics>>map(
-                                        why -> new Plan.Done<>(Answer.rejected(why)))
-                                .orElseGet(then));
+                found -> found.get(0)
+                        .<Plan.Step<Topics>>map(why -> new Plan.Done<>(Answer.rejected(why)))
+                        .orElseGet(then));
     }
 }

@@ -35,14 +35,11 @@ public final class TransactionTimers {
         for (Transaction row : rows.transactions.idsByDueTime.between(0, 0, DUE_MAX)) {
             Route home = row.id().route();
             row.logs()
-                    .forEach(
-                            log ->
-                                    errands.add(
-                                            new Errand<>(
-                                                    home.shifted(log),
-                                                    ParticipantCommand.WriteMarkers.of(row),
-                                                    home,
-                                                    confirmation(row, List.of(log)))));
+                    .forEach(log -> errands.add(new Errand<>(
+                            home.shifted(log),
+                            ParticipantCommand.WriteMarkers.of(row),
+                            home,
+                            confirmation(row, List.of(log)))));
         }
         return errands;
     }

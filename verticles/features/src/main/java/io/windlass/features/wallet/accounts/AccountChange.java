@@ -50,14 +50,7 @@ public record AccountChange(int tenant, long handle, long previous, Balances aft
         int tenant = source.u32();
         long handle = source.u64();
         long previous = source.u64();
-        Balances after =
-                new Balances(
-                        state,
-                        source.u64(),
-                        source.u64(),
-                        source.u64(),
-                        source.u64(),
-                        source.u64());
+        Balances after = new Balances(state, source.u64(), source.u64(), source.u64(), source.u64(), source.u64());
         Skips skips = Skips.read(source, Skips.levels(after.version()));
         return new AccountChange(tenant, handle, previous, after, skips);
     }

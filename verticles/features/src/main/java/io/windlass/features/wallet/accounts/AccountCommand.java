@@ -67,8 +67,7 @@ public sealed interface AccountCommand extends WalletCommand {
      * @param reason free text, may be empty
      */
     @Message(value = 0x0102, format = 1)
-    record FreezeAccount(Target target, Direction direction, String reason)
-            implements AccountCommand {
+    record FreezeAccount(Target target, Direction direction, String reason) implements AccountCommand {
         @Override
         public Outcome<Wallets> decide(Wallets state, WalletAccount account, Moment moment) {
             AccountState now = account.standing().state();
@@ -79,9 +78,7 @@ public sealed interface AccountCommand extends WalletCommand {
                 return asItIs(state, account, moment);
             }
             Balances next = account.standing().next(now.frozen(direction));
-            return Outcome.logged(
-                    new AccountEvent.AccountFrozen(
-                            direction, AccountChange.of(account, next), reason));
+            return Outcome.logged(new AccountEvent.AccountFrozen(direction, AccountChange.of(account, next), reason));
         }
     }
 
@@ -102,8 +99,7 @@ public sealed interface AccountCommand extends WalletCommand {
                 return asItIs(state, account, moment);
             }
             Balances next = account.standing().next(AccountState.OPEN);
-            return Outcome.logged(
-                    new AccountEvent.AccountUnfrozen(AccountChange.of(account, next), reason));
+            return Outcome.logged(new AccountEvent.AccountUnfrozen(AccountChange.of(account, next), reason));
         }
     }
 
@@ -146,11 +142,10 @@ public sealed interface AccountCommand extends WalletCommand {
             return decide(state, account, ((Read.Good<Long>) limit).value(), moment);
         }
 
-        private static Outcome<Wallets> decide(
-                Wallets state, WalletAccount account, long limit, Moment moment) {
+        private static Outcome<Wallets> decide(Wallets state, WalletAccount account, long limit, Moment moment) {
             Balances now = account.standing();
-            boolean possible =
-                    account.profile().kind() == AccountKind.CUSTOMER && !now.state().isClosed();
+            boolean possible = account.profile().kind() == AccountKind.CUSTOMER
+                    && !now.state().isClosed();
             if (!possible) {
                 return WalletCommand.refused(WalletRejection.INVALID_STATE_TRANSITION);
             }
@@ -161,8 +156,7 @@ public sealed interface AccountCommand extends WalletCommand {
             if (!covers || now.nextLimit(0).overflowsBy(limit)) {
                 return WalletCommand.refused(WalletRejection.INVALID_STATE_TRANSITION);
             }
-            return Outcome.logged(
-                    new AccountEvent.LimitSet(AccountChange.of(account, now.nextLimit(limit))));
+            return Outcome.logged(new AccountEvent.LimitSet(AccountChange.of(account, now.nextLimit(limit))));
         }
     }
 
@@ -193,8 +187,7 @@ public sealed interface AccountCommand extends WalletCommand {
                 return asItIs(state, account, moment);
             }
             Balances next = now.next(now.state());
-            return Outcome.logged(
-                    new AccountEvent.MetadataSet(AccountChange.of(account, next), metadata));
+            return Outcome.logged(new AccountEvent.MetadataSet(AccountChange.of(account, next), metadata));
         }
     }
 

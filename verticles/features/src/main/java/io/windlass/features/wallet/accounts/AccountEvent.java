@@ -34,14 +34,13 @@ public sealed interface AccountEvent extends WalletEvent {
         @Override
         default Answer answer(Wallets state, Moment moment) {
             AccountProfile profile = state.account(change().handle()).profile();
-            return Answer.done(
-                    new AccountDocument(
-                            state.idOf(profile),
-                            profile,
-                            state.currency(profile.currency()),
-                            change().after(),
-                            state.metadataOf(profile),
-                            moment.position()));
+            return Answer.done(new AccountDocument(
+                    state.idOf(profile),
+                    profile,
+                    state.currency(profile.currency()),
+                    change().after(),
+                    state.metadataOf(profile),
+                    moment.position()));
         }
     }
 
@@ -57,24 +56,22 @@ public sealed interface AccountEvent extends WalletEvent {
         public void evolve(Wallets state, Moment moment) {
             long id = state.store(opening.accountId());
             long metadata = state.store(opening.metadata());
-            state.open(
-                    new WalletAccount(
-                            profile(moment, id, metadata),
-                            Balances.opened(opening.overdraftLimit()),
-                            moment.sequence(),
-                            Skips.NONE));
+            state.open(new WalletAccount(
+                    profile(moment, id, metadata),
+                    Balances.opened(opening.overdraftLimit()),
+                    moment.sequence(),
+                    Skips.NONE));
         }
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
-            return Answer.created(
-                    new AccountDocument(
-                            opening.accountId(),
-                            profile(moment, 0, 0),
-                            state.currency(opening.currency()),
-                            Balances.opened(opening.overdraftLimit()),
-                            opening.metadata(),
-                            moment.position()));
+            return Answer.created(new AccountDocument(
+                    opening.accountId(),
+                    profile(moment, 0, 0),
+                    state.currency(opening.currency()),
+                    Balances.opened(opening.overdraftLimit()),
+                    opening.metadata(),
+                    moment.position()));
         }
 
         @Override
@@ -103,8 +100,7 @@ public sealed interface AccountEvent extends WalletEvent {
      * @param reason free text, may be empty
      */
     @Message(value = 0x0182, format = 1)
-    record AccountFrozen(Direction direction, AccountChange change, String reason)
-            implements Changed {
+    record AccountFrozen(Direction direction, AccountChange change, String reason) implements Changed {
         @Override
         public Command<Wallets> cause(Wallets state) {
             return new AccountCommand.FreezeAccount(change.target(state), direction, reason);

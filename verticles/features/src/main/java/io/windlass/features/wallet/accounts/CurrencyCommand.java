@@ -29,30 +29,24 @@ public sealed interface CurrencyCommand extends WalletCommand {
      * @param name the display name
      */
     @Message(value = 0x0107, format = 1)
-    record RegisterCurrency(long change, @Width(1) int scale, String code, String name)
-            implements CurrencyCommand {
+    record RegisterCurrency(long change, @Width(1) int scale, String code, String name) implements CurrencyCommand {
         private static final int COUNT_MAX = 4_096;
 
         @Override
         public Outcome<Wallets> decide(Wallets state, Moment moment) {
             long next = state.registry().number() + 1;
             if (state.registry().edition() == 0 || change > next) {
-                return Outcome.answered(
-                        new Unavailable(
-                                Unavailable.Reason.STARTING,
-                                "an earlier change of the currencies has not arrived here yet"));
+                return Outcome.answered(new Unavailable(
+                        Unavailable.Reason.STARTING, "an earlier change of the currencies has not arrived here yet"));
             }
             Optional<Currency> existing = state.findCurrency(code);
             if (existing.isPresent()) {
                 Currency row = existing.get();
                 Differences differs =
-                        new Differences()
-                                .compare("scale", row.scale(), scale)
-                                .compare("name", state.nameOf(row), name);
+                        new Differences().compare("scale", row.scale(), scale).compare("name", state.nameOf(row), name);
                 return differs.isEmpty()
                         ? Outcome.answered(Answer.done(WalletDocuments.currency(row, name)))
-                        : WalletCommand.refused(
-                                WalletRejection.CURRENCY_EXISTS_DIFFERENT, differs::write);
+                        : WalletCommand.refused(WalletRejection.CURRENCY_EXISTS_DIFFERENT, differs::write);
             }
             if (change != 0 && change != next) {
                 return WalletCommand.refused(WalletRejection.CURRENCY_EXISTS_DIFFERENT);
@@ -61,8 +55,7 @@ public sealed interface CurrencyCommand extends WalletCommand {
                 return WalletCommand.refused(WalletRejection.CURRENCIES_EXHAUSTED);
             }
             return Outcome.logged(
-                    new CurrencyEvent.CurrencyRegistered(
-                            next, state.currencyCount() + 1, scale, code, name));
+                    new CurrencyEvent.CurrencyRegistered(next, state.currencyCount() + 1, scale, code, name));
         }
     }
 
@@ -80,9 +73,7 @@ public sealed interface CurrencyCommand extends WalletCommand {
             }
             if (edition > Iso4217.NEWEST) {
                 return Outcome.answered(
-                        new Unavailable(
-                                Unavailable.Reason.STARTING,
-                                "this build does not know the edition"));
+                        new Unavailable(Unavailable.Reason.STARTING, "this build does not know the edition"));
             }
             return Outcome.logged(
                     new CurrencyEvent.EditionAdopted(state.registry().number() + 1, edition));

@@ -26,8 +26,7 @@ public sealed interface CurrencyEvent extends WalletEvent {
      */
     @Message(value = 0x0188, format = 1)
     record CurrencyRegistered(
-            long change, @Width(2) int number, @Width(1) int scale, String code, String name)
-            implements CurrencyEvent {
+            long change, @Width(2) int number, @Width(1) int scale, String code, String name) implements CurrencyEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             state.register(Currency.of(number, code, 0, scale, change, state.store(name)));
@@ -58,14 +57,13 @@ public sealed interface CurrencyEvent extends WalletEvent {
         public void evolve(Wallets state, Moment moment) {
             List<Iso4217.Entry> entries = Iso4217.edition(edition);
             for (Iso4217.Entry entry : entries) {
-                state.register(
-                        Currency.of(
-                                state.currencyCount() + 1,
-                                entry.code(),
-                                entry.numeric(),
-                                entry.scale(),
-                                change,
-                                state.store(entry.name())));
+                state.register(Currency.of(
+                        state.currencyCount() + 1,
+                        entry.code(),
+                        entry.numeric(),
+                        entry.scale(),
+                        change,
+                        state.store(entry.name())));
             }
             state.advance(new Registry(edition, change));
         }

@@ -31,15 +31,7 @@ public final class Iso4217 {
     public static Optional<Currency> find(String code) {
         return IntStream.range(0, FIRST.size())
                 .filter(i -> FIRST.get(i).code.equals(code))
-                .mapToObj(
-                        i ->
-                                Currency.of(
-                                        i + 1,
-                                        code,
-                                        FIRST.get(i).numeric,
-                                        FIRST.get(i).scale,
-                                        1,
-                                        0))
+                .mapToObj(i -> Currency.of(i + 1, code, FIRST.get(i).numeric, FIRST.get(i).scale, 1, 0))
                 .findFirst();
     }
 
@@ -50,8 +42,7 @@ public final class Iso4217 {
 
     private static List<Entry> load(String name) {
         try (InputStream bytes = Iso4217.class.getResourceAsStream(name);
-                BufferedReader lines =
-                        new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
+                BufferedReader lines = new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
             return lines.lines().map(Iso4217::entry).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -60,7 +51,6 @@ public final class Iso4217 {
 
     private static Entry entry(String line) {
         String[] parts = line.split(",", 4);
-        return new Entry(
-                parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]), parts[3]);
+        return new Entry(parts[0], Integer.parseInt(parts[1]), Integer.parseInt(parts[2]), parts[3]);
     }
 }

@@ -34,12 +34,7 @@ import java.util.Optional;
  */
 @Message(value = 0x0101, format = 1)
 public record OpenAccount(
-        int tenant,
-        String accountId,
-        int currency,
-        AccountKind kind,
-        long overdraftLimit,
-        Metadata metadata)
+        int tenant, String accountId, int currency, AccountKind kind, long overdraftLimit, Metadata metadata)
         implements WalletCommand {
     private static final int BODY_CAPACITY = 64;
 
@@ -67,30 +62,22 @@ public record OpenAccount(
             Differences differs = differences(state, account);
             return differs.isEmpty()
                     ? Outcome.answered(Answer.done(WalletDocuments.account(state, account, moment)))
-                    : WalletCommand.refused(
-                            WalletRejection.ACCOUNT_EXISTS_DIFFERENT, differs::write);
+                    : WalletCommand.refused(WalletRejection.ACCOUNT_EXISTS_DIFFERENT, differs::write);
         }
         if (state.findCurrency(currency).isEmpty()) {
             return WalletCommand.malformed(
-                    Amounts.UNKNOWN_CURRENCY,
-                    "currency",
-                    "this partition does not know the currency yet");
+                    Amounts.UNKNOWN_CURRENCY, "currency", "this partition does not know the currency yet");
         }
-        return Outcome.logged(
-                new AccountEvent.AccountOpened(state.nextHandle(tenant, accountId), this));
+        return Outcome.logged(new AccountEvent.AccountOpened(state.nextHandle(tenant, accountId), this));
     }
 
     /** Returns the fields in which the existing {@code account} differs from this request. */
     private Differences differences(Wallets state, WalletAccount account) {
-        Differences differs =
-                new Differences()
-                        .compare("currency", currency, account.profile().currency())
-                        .compare("kind", kind, account.profile().kind())
-                        .compare(
-                                "overdraft_limit",
-                                overdraftLimit,
-                                account.standing().overdraftLimit())
-                        .compare("metadata", metadata, state.metadataOf(account.profile()));
+        Differences differs = new Differences()
+                .compare("currency", currency, account.profile().currency())
+                .compare("kind", kind, account.profile().kind())
+                .compare("overdraft_limit", overdraftLimit, account.standing().overdraftLimit())
+                .compare("metadata", metadata, state.metadataOf(account.profile()));
         return account.standing().state().isClosed() ? differs.add("state") : differs;
     }
 

@@ -24,8 +24,7 @@ import java.util.Optional;
 /** The commands that keep the stripes of an account alike; {@link Stripes} draws them. */
 public sealed interface StripingCommand extends WalletCommand {
     /** Decides a command to a striped account in the partition of its home stripe. */
-    static Outcome<Wallets> decideAtHome(
-            AccountCommand command, Wallets state, WalletAccount account, Moment moment) {
+    static Outcome<Wallets> decideAtHome(AccountCommand command, Wallets state, WalletAccount account, Moment moment) {
         Stripe stripe = state.stripes().find(account.profile().name()).orElseThrow();
         Optional<Unavailable> busy = busy(state, stripe);
         if (busy.isPresent()) {
@@ -34,28 +33,24 @@ public sealed interface StripingCommand extends WalletCommand {
         long handle = account.profile().handle();
         AccountState now = account.standing().state();
         if (command instanceof AccountCommand.CloseAccount && now == AccountState.OPEN) {
-            return new Outcome.Logged<>(
-                    List.of(
-                            new StripingEvent.StripesOrdered(handle, AccountState.FROZEN, true),
-                            changed(account, AccountState.FROZEN)));
+            return new Outcome.Logged<>(List.of(
+                    new StripingEvent.StripesOrdered(handle, AccountState.FROZEN, true),
+                    changed(account, AccountState.FROZEN)));
         }
         Outcome<Wallets> outcome = command.decide(state, account, moment);
         if (outcome instanceof Outcome.Logged<Wallets> logged
                 && logged.events().get(0) instanceof AccountEvent.Changed event
                 && event.change().after().state() != now) {
             AccountState next = event.change().after().state();
-            return new Outcome.Logged<>(
-                    List.of(event, new StripingEvent.StripesOrdered(handle, next, false)));
+            return new Outcome.Logged<>(List.of(event, new StripingEvent.StripesOrdered(handle, next, false)));
         }
         return outcome;
     }
 
     private static Optional<Unavailable> busy(Wallets state, Stripe stripe) {
         if (state.stripes().closing(stripe.name()).isPresent()) {
-            return Optional.of(
-                    new Unavailable(
-                            Unavailable.Reason.OVERLOADED,
-                            "the account is being closed: send the same request again later"));
+            return Optional.of(new Unavailable(
+                    Unavailable.Reason.OVERLOADED, "the account is being closed: send the same request again later"));
         }
         return stripe.others().stream()
                 .flatMap(other -> Crossings.refusal(state.channels(), other).stream())
@@ -95,8 +90,9 @@ public sealed interface StripingCommand extends WalletCommand {
             Outcome<Wallets> plain = opening.decide(state, moment);
             return plain instanceof Outcome.Logged<Wallets> logged
                             && state.stripes().count() < Stripes.COUNT_MAX
-                    ? new Outcome.Logged<>(
-                            List.of(new StripingEvent.AccountStriped(this), logged.events().get(0)))
+                    ? new Outcome.Logged<>(List.of(
+                            new StripingEvent.AccountStriped(this),
+                            logged.events().get(0)))
                     : plain;
         }
     }
@@ -108,12 +104,7 @@ public sealed interface StripingCommand extends WalletCommand {
      * @param isClosing whether the home stripe waits for a report
      */
     @Message(value = 0x0131, format = 2)
-    record SyncStripe(
-            Arrival arrival,
-            Stripe stripe,
-            OpenAccount opening,
-            AccountState next,
-            boolean isClosing)
+    record SyncStripe(Arrival arrival, Stripe stripe, OpenAccount opening, AccountState next, boolean isClosing)
             implements StripingCommand, ChannelCommand<Wallets> {
         @Override
         public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
@@ -121,16 +112,12 @@ public sealed interface StripingCommand extends WalletCommand {
                 return ChannelCommand.early("the currency");
             }
             Optional<WalletAccount> here = state.find(stripe.name());
-            long handle =
-                    here.isPresent()
-                            ? here.get().profile().handle()
-                            : state.nextHandle(opening.tenant(), opening.accountId());
+            long handle = here.isPresent()
+                    ? here.get().profile().handle()
+                    : state.nextHandle(opening.tenant(), opening.accountId());
             Event<Wallets> change =
-                    here.isPresent()
-                            ? changed(here.get(), next)
-                            : new AccountEvent.AccountOpened(handle, opening);
-            return new Outcome.Logged<>(
-                    List.of(new StripingEvent.StripeSynced(this, handle), change));
+                    here.isPresent() ? changed(here.get(), next) : new AccountEvent.AccountOpened(handle, opening);
+            return new Outcome.Logged<>(List.of(new StripingEvent.StripeSynced(this, handle), change));
         }
     }
 
@@ -140,8 +127,7 @@ public sealed interface StripingCommand extends WalletCommand {
             implements StripingCommand, ChannelCommand<Wallets> {
         @Override
         public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-            Optional<Closing> closing =
-                    state.stripes().closing(name).map(one -> one.plus(balances));
+            Optional<Closing> closing = state.stripes().closing(name).map(one -> one.plus(balances));
             if (closing.isEmpty()) {
                 return ChannelCommand.early("the closing of the account");
             }
@@ -151,12 +137,10 @@ public sealed interface StripingCommand extends WalletCommand {
             }
             WalletAccount home = state.find(name).orElseThrow();
             AccountState next = closing.get().isEmpty() ? AccountState.CLOSED : AccountState.OPEN;
-            return new Outcome.Logged<>(
-                    List.of(
-                            reported,
-                            changed(home, next),
-                            new StripingEvent.StripesOrdered(
-                                    home.profile().handle(), next, false)));
+            return new Outcome.Logged<>(List.of(
+                    reported,
+                    changed(home, next),
+                    new StripingEvent.StripesOrdered(home.profile().handle(), next, false)));
         }
     }
 }

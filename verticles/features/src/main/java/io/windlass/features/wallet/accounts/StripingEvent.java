@@ -40,9 +40,7 @@ public sealed interface StripingEvent extends WalletEvent {
                     state,
                     stripe,
                     moment,
-                    to ->
-                            new StripingCommand.SyncStripe(
-                                    to, stripe, opening, AccountState.OPEN, false));
+                    to -> new StripingCommand.SyncStripe(to, stripe, opening, AccountState.OPEN, false));
         }
 
         @Override
@@ -57,26 +55,15 @@ public sealed interface StripingEvent extends WalletEvent {
      * @param isClosing whether they report their balances
      */
     @Message(value = 0x01B1, format = Crossings.FORMAT)
-    record StripesOrdered(long handle, AccountState next, boolean isClosing)
-            implements StripingEvent {
+    record StripesOrdered(long handle, AccountState next, boolean isClosing) implements StripingEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             WalletAccount home = state.account(handle);
             AccountProfile profile = home.profile();
             Stripe stripe = state.stripes().find(profile.name()).orElseThrow().next();
-            OpenAccount opening =
-                    new OpenAccount(
-                            profile.tenant(),
-                            state.idOf(profile),
-                            profile.currency(),
-                            profile.kind(),
-                            0,
-                            Metadata.NONE);
-            sync(
-                    state,
-                    stripe,
-                    moment,
-                    to -> new StripingCommand.SyncStripe(to, stripe, opening, next, isClosing));
+            OpenAccount opening = new OpenAccount(
+                    profile.tenant(), state.idOf(profile), profile.currency(), profile.kind(), 0, Metadata.NONE);
+            sync(state, stripe, moment, to -> new StripingCommand.SyncStripe(to, stripe, opening, next, isClosing));
             if (isClosing) {
                 Closing begun = new Closing(profile.name(), stripe.partitions(), 0, false);
                 state.stripes().keep(begun.plus(home.standing()));
@@ -88,8 +75,7 @@ public sealed interface StripingEvent extends WalletEvent {
         public Command<Wallets> cause(Wallets state) {
             int tenant = state.account(handle).profile().tenant();
             return new AccountCommand.CloseAccount(
-                    new AccountCommand.Target(
-                            tenant, AccountCommand.ANY_VERSION, state.idOf(handle)));
+                    new AccountCommand.Target(tenant, AccountCommand.ANY_VERSION, state.idOf(handle)));
         }
     }
 
@@ -134,8 +120,7 @@ public sealed interface StripingEvent extends WalletEvent {
     }
 
     /** Keeps a home stripe and sends a message to all others. */
-    private static void sync(
-            Wallets state, Stripe home, Moment moment, Function<Arrival, Command<?>> message) {
+    private static void sync(Wallets state, Stripe home, Moment moment, Function<Arrival, Command<?>> message) {
         state.stripes().keep(home, home.homeHandle());
         for (int other : home.others()) {
             state.channels().send(moment, ChannelAddress.of(other, Crossings.SYSTEM), message);

@@ -42,70 +42,48 @@ final class AccountEndpoints {
      * Non-customer accounts and overdraft limits can both create money, so opening an account with
      * either needs the scope {@code operate}.
      */
-    private static final Access OPENING =
-            new Access.Raised(
-                    Endpoint.Scope.WRITE,
-                    Endpoint.Scope.OPERATE,
-                    List.of(
-                            new Access.Condition<>(
-                                    WalletFields.KIND,
-                                    kind -> kind != AccountKind.CUSTOMER,
-                                    "external"),
-                            new Access.Condition<>(
-                                    WalletFields.OPENING_LIMIT,
-                                    limit -> !Amounts.isZero(limit),
-                                    "100.00")));
-
-    static final List<Endpoint<Wallets>> ALL =
+    private static final Access OPENING = new Access.Raised(
+            Endpoint.Scope.WRITE,
+            Endpoint.Scope.OPERATE,
             List.of(
-                    open(),
-                    WalletEndpoints.get(
-                            102,
-                            PATH,
-                            "Reads an account",
-                            List.of(WalletFields.ACCOUNT_ID),
-                            new Verb.Ask<>(
-                                    WalletResults.ACCOUNT,
-                                    request ->
-                                            ask(
-                                                    request,
-                                                    WalletDocuments::account,
-                                                    StripedAccount::document))),
-                    WalletEndpoints.get(
-                            103,
-                            PATH + "/balance",
-                            "Reads the current or historical balances of an account",
-                            List.of(
-                                    WalletFields.ACCOUNT_ID,
-                                    HistoryFields.AT_TIME,
-                                    HistoryFields.AT_POSITION),
-                            new Verb.Ask<>(WalletResults.BALANCE, AccountEndpoints::balance)),
-                    action(
-                            104,
-                            "/freeze",
-                            "Freezes an account for debits, credits or both",
-                            List.of(WalletFields.DIRECTION, WalletFields.REASON),
-                            AccountEndpoints::freeze),
-                    action(
-                            105,
-                            "/unfreeze",
-                            "Unfreezes an account",
-                            List.of(WalletFields.REASON),
-                            AccountEndpoints::unfreeze),
-                    action(
-                            106,
-                            "/close",
-                            "Closes an empty account permanently",
-                            List.of(),
-                            (request, target) -> new AccountCommand.CloseAccount(target)),
-                    action(
-                            107,
-                            "/limit",
-                            "Sets the overdraft limit of a customer account",
-                            List.of(WalletFields.LIMIT),
-                            (request, target) ->
-                                    new AccountCommand.SetLimit(
-                                            target, request.get(WalletFields.LIMIT))));
+                    new Access.Condition<>(WalletFields.KIND, kind -> kind != AccountKind.CUSTOMER, "external"),
+                    new Access.Condition<>(WalletFields.OPENING_LIMIT, limit -> !Amounts.isZero(limit), "100.00")));
+
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            open(),
+            WalletEndpoints.get(
+                    102,
+                    PATH,
+                    "Reads an account",
+                    List.of(WalletFields.ACCOUNT_ID),
+                    new Verb.Ask<>(
+                            WalletResults.ACCOUNT,
+                            request -> ask(request, WalletDocuments::account, StripedAccount::document))),
+            WalletEndpoints.get(
+                    103,
+                    PATH + "/balance",
+                    "Reads the current or historical balances of an account",
+                    List.of(WalletFields.ACCOUNT_ID, HistoryFields.AT_TIME, HistoryFields.AT_POSITION),
+                    new Verb.Ask<>(WalletResults.BALANCE, AccountEndpoints::balance)),
+            action(
+                    104,
+                    "/freeze",
+                    "Freezes an account for debits, credits or both",
+                    List.of(WalletFields.DIRECTION, WalletFields.REASON),
+                    AccountEndpoints::freeze),
+            action(105, "/unfreeze", "Unfreezes an account", List.of(WalletFields.REASON), AccountEndpoints::unfreeze),
+            action(
+                    106,
+                    "/close",
+                    "Closes an empty account permanently",
+                    List.of(),
+                    (request, target) -> new AccountCommand.CloseAccount(target)),
+            action(
+                    107,
+                    "/limit",
+                    "Sets the overdraft limit of a customer account",
+                    List.of(WalletFields.LIMIT),
+                    (request, target) -> new AccountCommand.SetLimit(target, request.get(WalletFields.LIMIT))));
 
     private AccountEndpoints() {}
 
@@ -135,10 +113,7 @@ final class AccountEndpoints {
                         WalletFields.METADATA,
                         WalletFields.STRIPED),
                 Optional.empty(),
-                new Verb.Submit<>(
-                        WalletResults.ACCOUNT,
-                        WalletResults.DONE_OR_CREATED,
-                        AccountEndpoints::readOpening));
+                new Verb.Submit<>(WalletResults.ACCOUNT, WalletResults.DONE_OR_CREATED, AccountEndpoints::readOpening));
     }
 
     private static Read<Verb.Intent<Wallets>> readOpening(Request request) {
@@ -164,16 +139,8 @@ final class AccountEndpoints {
         }
         Metadata metadata = request.find(WalletFields.METADATA).orElse(Metadata.NONE);
         int tenant = request.tenant();
-        return Read.good(
-                StripedOpening.of(
-                        request,
-                        new OpenAccount(
-                                tenant,
-                                accountId,
-                                currency.get().number(),
-                                kind,
-                                units,
-                                metadata)));
+        return Read.good(StripedOpening.of(
+                request, new OpenAccount(tenant, accountId, currency.get().number(), kind, units, metadata)));
     }
 
     private static Endpoint<Wallets> action(
@@ -207,9 +174,8 @@ final class AccountEndpoints {
     }
 
     private static Read<Verb.Asking<Wallets>> balance(Request request) {
-        boolean isPast =
-                request.find(HistoryFields.AT_TIME).isPresent()
-                        || request.find(HistoryFields.AT_POSITION).isPresent();
+        boolean isPast = request.find(HistoryFields.AT_TIME).isPresent()
+                || request.find(HistoryFields.AT_POSITION).isPresent();
         return isPast
                 ? HistoryEndpoints.balance(request, false)
                 : ask(request, WalletDocuments::balance, StripedAccount::sum);
@@ -220,19 +186,12 @@ final class AccountEndpoints {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
         int tenant = request.tenant();
         if (Catalog.isStriped(request, accountId)) {
-            return Read.good(
-                    new StripedAccount(
-                            Wallets.name(tenant, accountId),
-                            account -> Answer.done(ofStripes.apply(account))));
+            return Read.good(new StripedAccount(
+                    Wallets.name(tenant, accountId), account -> Answer.done(ofStripes.apply(account))));
         }
-        Question<Wallets> question =
-                (state, now) ->
-                        new Finding.Found<>(
-                                state.find(tenant, accountId)
-                                        .map(row -> Answer.done(rendering.of(state, row, now)))
-                                        .orElse(
-                                                Answer.rejected(
-                                                        WalletRejection.ACCOUNT_NOT_FOUND)));
+        Question<Wallets> question = (state, now) -> new Finding.Found<>(state.find(tenant, accountId)
+                .map(row -> Answer.done(rendering.of(state, row, now)))
+                .orElse(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND)));
         return Read.good(Stripes.unlessStriped(tenant, accountId, question));
     }
 

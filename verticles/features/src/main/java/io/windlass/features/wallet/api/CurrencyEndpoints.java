@@ -19,41 +19,33 @@ final class CurrencyEndpoints {
     private static final Question<Wallets> LIST =
             (state, now) -> new Finding.Found<>(Answer.done(WalletDocuments.currencies(state)));
 
-    static final List<Endpoint<Wallets>> ALL =
-            List.of(
-                    WalletEndpoints.get(
-                            121,
-                            "/v1/currencies",
-                            "Lists the currencies",
-                            List.of(),
-                            new Verb.Ask<>(
-                                    WalletResults.CURRENCIES,
-                                    request ->
-                                            Read.good(
-                                                    new Verb.Inquiry<>(
-                                                            Route.lowest(request.tenant()),
-                                                            LIST)))),
-                    WalletEndpoints.operate(
-                            122,
-                            Endpoint.Method.PUT,
-                            "/v1/currencies/{code}",
-                            "Registers a currency",
-                            List.of(WalletFields.CODE, WalletFields.SCALE, WalletFields.NAME),
-                            new Verb.Submit<>(
-                                    WalletResults.CURRENCY,
-                                    WalletResults.DONE_OR_CREATED,
-                                    CurrencyEndpoints::register)));
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            WalletEndpoints.get(
+                    121,
+                    "/v1/currencies",
+                    "Lists the currencies",
+                    List.of(),
+                    new Verb.Ask<>(
+                            WalletResults.CURRENCIES,
+                            request -> Read.good(new Verb.Inquiry<>(Route.lowest(request.tenant()), LIST)))),
+            WalletEndpoints.operate(
+                    122,
+                    Endpoint.Method.PUT,
+                    "/v1/currencies/{code}",
+                    "Registers a currency",
+                    List.of(WalletFields.CODE, WalletFields.SCALE, WalletFields.NAME),
+                    new Verb.Submit<>(
+                            WalletResults.CURRENCY, WalletResults.DONE_OR_CREATED, CurrencyEndpoints::register)));
 
     private CurrencyEndpoints() {}
 
     private static Read<Verb.Intent<Wallets>> register(Request request) {
-        return Read.good(
-                new Verb.Intent<>(
-                        Route.shared(request.tenant()),
-                        new CurrencyCommand.RegisterCurrency(
-                                0,
-                                Math.toIntExact(request.get(WalletFields.SCALE)),
-                                request.get(WalletFields.CODE),
-                                request.get(WalletFields.NAME))));
+        return Read.good(new Verb.Intent<>(
+                Route.shared(request.tenant()),
+                new CurrencyCommand.RegisterCurrency(
+                        0,
+                        Math.toIntExact(request.get(WalletFields.SCALE)),
+                        request.get(WalletFields.CODE),
+                        request.get(WalletFields.NAME))));
     }
 }

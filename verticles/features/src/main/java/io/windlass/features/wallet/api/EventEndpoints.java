@@ -21,40 +21,33 @@ import java.util.Optional;
 
 /** The endpoints that read through all partitions: events, the journal, many balances. */
 final class EventEndpoints {
-    static final List<Endpoint<Wallets>> ALL =
-            List.of(
-                    new Endpoint<>(
-                            144,
-                            Endpoint.Method.POST,
-                            "/v1/balances/query",
-                            Endpoint.Scope.READ,
-                            "Reads the balances of many accounts at one moment",
-                            List.of(
-                                    HistoryFields.ACCOUNT_IDS,
-                                    HistoryFields.CUT,
-                                    HistoryFields.AT_TIME_MEMBER),
-                            Optional.empty(),
-                            new Verb.Ask<>(HistoryResults.BALANCES, EventEndpoints::balances)),
-                    WalletEndpoints.get(
-                            145,
-                            "/v1/events",
-                            "Lists or streams the events of all partitions, oldest first",
-                            List.of(
-                                    HistoryFields.FROM_CUT,
-                                    HistoryFields.TYPES,
-                                    HistoryFields.ACCOUNT,
-                                    HistoryFields.LIMIT,
-                                    HistoryFields.EVENTS_CURSOR),
-                            new Verb.Ask<>(HistoryResults.EVENTS, EventEndpoints::events)),
-                    WalletEndpoints.get(
-                            146,
-                            "/v1/audit/journal",
-                            "Exports the ledger as a journal of plain-text accounting",
-                            List.of(
-                                    HistoryFields.TO_CUT,
-                                    HistoryFields.LIMIT,
-                                    HistoryFields.EVENTS_CURSOR),
-                            new Verb.Ask<>(HistoryResults.JOURNAL, EventEndpoints::journal)));
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            new Endpoint<>(
+                    144,
+                    Endpoint.Method.POST,
+                    "/v1/balances/query",
+                    Endpoint.Scope.READ,
+                    "Reads the balances of many accounts at one moment",
+                    List.of(HistoryFields.ACCOUNT_IDS, HistoryFields.CUT, HistoryFields.AT_TIME_MEMBER),
+                    Optional.empty(),
+                    new Verb.Ask<>(HistoryResults.BALANCES, EventEndpoints::balances)),
+            WalletEndpoints.get(
+                    145,
+                    "/v1/events",
+                    "Lists or streams the events of all partitions, oldest first",
+                    List.of(
+                            HistoryFields.FROM_CUT,
+                            HistoryFields.TYPES,
+                            HistoryFields.ACCOUNT,
+                            HistoryFields.LIMIT,
+                            HistoryFields.EVENTS_CURSOR),
+                    new Verb.Ask<>(HistoryResults.EVENTS, EventEndpoints::events)),
+            WalletEndpoints.get(
+                    146,
+                    "/v1/audit/journal",
+                    "Exports the ledger as a journal of plain-text accounting",
+                    List.of(HistoryFields.TO_CUT, HistoryFields.LIMIT, HistoryFields.EVENTS_CURSOR),
+                    new Verb.Ask<>(HistoryResults.JOURNAL, EventEndpoints::journal)));
 
     private EventEndpoints() {}
 
@@ -62,23 +55,16 @@ final class EventEndpoints {
         List<String> positions = request.find(HistoryFields.CUT).orElse(List.of());
         return EventCut.read(HistoryFields.CUT.name(), positions)
                 .then(cut -> PastCut.of(request, cut, request.find(HistoryFields.AT_TIME_MEMBER)))
-                .then(
-                        past ->
-                                Read.good(
-                                        new BalancesQuery(
-                                                request.tenant(),
-                                                request.get(HistoryFields.ACCOUNT_IDS),
-                                                past)));
+                .then(past ->
+                        Read.good(new BalancesQuery(request.tenant(), request.get(HistoryFields.ACCOUNT_IDS), past)));
     }
 
     private static Read<EventPage> events(Request request) {
         // A logged event has the balances of all accounts that it has touched.
         Principal caller = request.principal();
-        boolean readsAll =
-                caller.user().isEmpty() && caller.may(Grant.WALLET, Endpoint.Scope.READ, "");
+        boolean readsAll = caller.user().isEmpty() && caller.may(Grant.WALLET, Endpoint.Scope.READ, "");
         EventSelection wanted =
-                request.find(HistoryFields.TYPES)
-                        .orElse(readsAll ? EventSelection.LOGGED : EventSelection.BUSINESS);
+                request.find(HistoryFields.TYPES).orElse(readsAll ? EventSelection.LOGGED : EventSelection.BUSINESS);
         if (!readsAll && !wanted.logged().isEmpty()) {
             return Read.bad(
                     Malformed.FORBIDDEN,
@@ -86,25 +72,22 @@ final class EventEndpoints {
                     "logged events need wallet:read for all accounts: ask for transfer.*");
         }
         Optional<String> text = request.find(HistoryFields.FROM_CUT);
-        Optional<EventCut> from =
-                text.isEmpty()
-                        ? Optional.of(EventCut.BEGINNING)
-                        : text.filter(cut -> !cut.equals(EventCut.NOW)).map(EventCut::of);
-        return Read.good(
-                new EventPage(
-                        request.tenant(),
-                        EventCursor.of(request, new EventCursor(from, Optional.empty())),
-                        HistoryFields.limit(request),
-                        wanted.form(request.find(HistoryFields.ACCOUNT))));
+        Optional<EventCut> from = text.isEmpty()
+                ? Optional.of(EventCut.BEGINNING)
+                : text.filter(cut -> !cut.equals(EventCut.NOW)).map(EventCut::of);
+        return Read.good(new EventPage(
+                request.tenant(),
+                EventCursor.of(request, new EventCursor(from, Optional.empty())),
+                HistoryFields.limit(request),
+                wanted.form(request.find(HistoryFields.ACCOUNT))));
     }
 
     private static Read<EventPage> journal(Request request) {
         Optional<EventCut> to = request.find(HistoryFields.TO_CUT).map(EventCut::of);
-        return Read.good(
-                new EventPage(
-                        request.tenant(),
-                        EventCursor.of(request, new EventCursor(EventCut.BEGINNING, to)),
-                        HistoryFields.limit(request),
-                        JournalEntry.FORM));
+        return Read.good(new EventPage(
+                request.tenant(),
+                EventCursor.of(request, new EventCursor(EventCut.BEGINNING, to)),
+                HistoryFields.limit(request),
+                JournalEntry.FORM));
     }
 }

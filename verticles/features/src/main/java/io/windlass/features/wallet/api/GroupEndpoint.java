@@ -26,33 +26,24 @@ import java.util.Optional;
 
 /** The endpoint for atomic groups of transfers and steps of holds. */
 final class GroupEndpoint {
-    private static final Field<List<LegsType.Wanted>> LEGS =
-            Field.body(
-                    "legs",
-                    new LegsType(),
-                    "[{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
-                            + "\"currency\":\"USD\"},"
-                            + "{\"from_account\":\"alice\",\"to_account\":\"shop\","
-                            + "\"amount\":\"5.00\",\"currency\":\"USD\"}]");
+    private static final Field<List<LegsType.Wanted>> LEGS = Field.body(
+            "legs",
+            new LegsType(),
+            "[{\"from_account\":\"bank\",\"to_account\":\"alice\",\"amount\":\"25.00\","
+                    + "\"currency\":\"USD\"},"
+                    + "{\"from_account\":\"alice\",\"to_account\":\"shop\","
+                    + "\"amount\":\"5.00\",\"currency\":\"USD\"}]");
 
-    static final Endpoint<Wallets> ONLY =
-            new Endpoint<>(
-                    136,
-                    Endpoint.Method.POST,
-                    "/v1/transfers/group",
-                    Endpoint.Scope.WRITE,
-                    "Executes several transfers and hold operations atomically",
-                    List.of(
-                            WalletFields.GROUP_ID,
-                            LEGS,
-                            WalletFields.WAIT,
-                            WalletFields.DESCRIPTION,
-                            WalletFields.METADATA),
-                    Optional.of(WalletFields.GROUP_ID),
-                    new Verb.Submit<>(
-                            WalletResults.GROUP,
-                            List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                            GroupEndpoint::read));
+    static final Endpoint<Wallets> ONLY = new Endpoint<>(
+            136,
+            Endpoint.Method.POST,
+            "/v1/transfers/group",
+            Endpoint.Scope.WRITE,
+            "Executes several transfers and hold operations atomically",
+            List.of(WalletFields.GROUP_ID, LEGS, WalletFields.WAIT, WalletFields.DESCRIPTION, WalletFields.METADATA),
+            Optional.of(WalletFields.GROUP_ID),
+            new Verb.Submit<>(
+                    WalletResults.GROUP, List.of(Answer.Success.DONE, Answer.Success.PENDING), GroupEndpoint::read));
 
     private GroupEndpoint() {}
 
@@ -69,8 +60,7 @@ final class GroupEndpoint {
             HoldLeg leg = ((Read.Good<HoldLeg>) read).value();
             sum += leg.amount();
             if (sum < 0) {
-                return Read.bad(
-                        Amounts.OUT_OF_RANGE, LEGS.name(), "the legs add up to more than 2^63-1");
+                return Read.bad(Amounts.OUT_OF_RANGE, LEGS.name(), "the legs add up to more than 2^63-1");
             }
             legs.add(leg);
             if (leg.op() == HoldLeg.Op.HOLD
@@ -91,13 +81,9 @@ final class GroupEndpoint {
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(
                 legs.stream().allMatch(leg -> leg.op() == HoldLeg.Op.TRANSFER)
-                        ? group.ofTransfers(
-                                legs.stream()
-                                        .map(
-                                                leg ->
-                                                        leg.transfer(id, request.tenant())
-                                                                .with(leg.note()))
-                                        .toList())
+                        ? group.ofTransfers(legs.stream()
+                                .map(leg -> leg.transfer(id, request.tenant()).with(leg.note()))
+                                .toList())
                         : group.ofHoldLegs(legs));
     }
 
@@ -112,24 +98,19 @@ final class GroupEndpoint {
         HoldLeg.Side from = new HoldLeg.Side(wanted.text(WalletFields.FROM), Leg.HERE);
         HoldLeg.Side to = new HoldLeg.Side(wanted.text(WalletFields.TO), Leg.HERE);
         if (from.equals(to)) {
-            return Read.bad(
-                    Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
+            return Read.bad(Transfer.SAME_ACCOUNT, LEGS.name(), "a leg has the same account on both sides");
         }
         HoldLeg leg = new HoldLeg(index, wanted.op(), from, to, 0, 0, terms(wanted));
         String amount = wanted.text(WalletFields.AMOUNT);
         String code = wanted.text(WalletFields.CURRENCY);
         if (code.isEmpty()) {
             return !amount.isEmpty() && new BigDecimal(amount).signum() == 0
-                    ? Read.bad(
-                            Amounts.NOT_POSITIVE,
-                            LEGS.name(),
-                            "the amount of a capture must be more than zero")
+                    ? Read.bad(Amounts.NOT_POSITIVE, LEGS.name(), "the amount of a capture must be more than zero")
                     : Read.good(leg);
         }
         Optional<Currency> currency = Catalog.of(request).find(code);
         if (currency.isEmpty()) {
-            return Read.bad(
-                    Amounts.UNKNOWN_CURRENCY, LEGS.name(), code + " is not a known currency");
+            return Read.bad(Amounts.UNKNOWN_CURRENCY, LEGS.name(), code + " is not a known currency");
         }
         return Amounts.positive(LEGS.name(), amount, currency.get())
                 .then(units -> Read.good(leg.with(units, currency.get().number())));

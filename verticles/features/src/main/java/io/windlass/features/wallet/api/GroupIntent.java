@@ -26,32 +26,26 @@ import java.util.function.Function;
  */
 record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean isAwaited) {
     Verb.Intent<Wallets> ofTransfers(List<Transfer> transfers) {
-        List<String> payers = transfers.stream().map(leg -> leg.from().text()).distinct().toList();
+        List<String> payers =
+                transfers.stream().map(leg -> leg.from().text()).distinct().toList();
         return new GuardedRequest(
                         catalog,
                         id,
                         payers,
                         Optional.of(transfers.get(0)),
-                        intent(
-                                places ->
-                                        new GroupTransfer(
-                                                legs(transfers, places), isAwaited, false)))
+                        intent(places -> new GroupTransfer(legs(transfers, places), isAwaited, false)))
                 .guarded();
     }
 
     Verb.Intent<Wallets> ofHoldLegs(List<HoldLeg> legs) {
         HoldGroup group = new HoldGroup(id, tenant(), legs, isAwaited);
         List<String> payers = group.payers().stream().map(HoldLeg.Side::account).toList();
-        GuardedRequest request =
-                new GuardedRequest(
-                        catalog,
-                        id,
-                        payers,
-                        group.routedBy(),
-                        intent(
-                                places ->
-                                        new HoldGroup(
-                                                id, tenant(), placed(legs, places), isAwaited)));
+        GuardedRequest request = new GuardedRequest(
+                catalog,
+                id,
+                payers,
+                group.routedBy(),
+                intent(places -> new HoldGroup(id, tenant(), placed(legs, places), isAwaited)));
         return request.spread(first -> partitions -> fund(request, partitions, first));
     }
 
@@ -60,24 +54,19 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
         Verb.Intent<Wallets> intent = request.intent().in(partitions, first);
         HoldGroup group = (HoldGroup) intent.command();
         if (!group.note().hasDetails()
-                || group.legs().stream()
-                        .allMatch(leg -> leg.from().partition() == group.coordinator())) {
+                || group.legs().stream().allMatch(leg -> leg.from().partition() == group.coordinator())) {
             return request.begin(partitions, first);
         }
         return new Fundings(tenant(), group.legs(), catalog)
                 .find(
                         first,
-                        legs ->
-                                new GuardedRequest(
-                                                catalog,
-                                                id,
-                                                request.payers(),
-                                                request.routedBy(),
-                                                new Verb.Intent<>(
-                                                        intent.route(),
-                                                        new HoldGroup(
-                                                                id, tenant(), legs, isAwaited)))
-                                        .begin(partitions, first));
+                        legs -> new GuardedRequest(
+                                        catalog,
+                                        id,
+                                        request.payers(),
+                                        request.routedBy(),
+                                        new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, isAwaited)))
+                                .begin(partitions, first));
     }
 
     private int tenant() {
@@ -85,10 +74,8 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
     }
 
     private Verb.Intent<Wallets> intent(Function<Verb.Places, Command<Wallets>> group) {
-        String[] ids =
-                routes.stream().flatMap(route -> route.ids().stream()).toArray(String[]::new);
-        return new Verb.Intent<>(
-                Route.of(tenant(), ids), group.apply(any -> Leg.HERE), Optional.of(group));
+        String[] ids = routes.stream().flatMap(route -> route.ids().stream()).toArray(String[]::new);
+        return new Verb.Intent<>(Route.of(tenant(), ids), group.apply(any -> Leg.HERE), Optional.of(group));
     }
 
     private List<HoldLeg> placed(List<HoldLeg> legs, Verb.Places places) {
@@ -106,11 +93,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
         List<Leg> legs = new ArrayList<>();
         for (int i = 0; i < transfers.size(); i++) {
             List<String> ids = routes.get(i).ids();
-            legs.add(
-                    new Leg(
-                            transfers.get(i),
-                            others.of(ids.get(0)),
-                            others.of(ids.get(ids.size() - 1))));
+            legs.add(new Leg(transfers.get(i), others.of(ids.get(0)), others.of(ids.get(ids.size() - 1))));
         }
         return List.copyOf(legs);
     }

@@ -32,22 +32,13 @@ import java.util.function.IntFunction;
  * @param routedBy see {@link IdUse}
  */
 record GuardedRequest(
-        Catalog catalog,
-        CommandId id,
-        List<String> payers,
-        Optional<Transfer> routedBy,
-        Verb.Intent<Wallets> intent) {
+        Catalog catalog, CommandId id, List<String> payers, Optional<Transfer> routedBy, Verb.Intent<Wallets> intent) {
 
     /** The intent of a transfer, guarded if its payer is striped. */
-    static Verb.Intent<Wallets> of(
-            Catalog catalog, Transfer transfer, Verb.Intent<Wallets> intent) {
+    static Verb.Intent<Wallets> of(Catalog catalog, Transfer transfer, Verb.Intent<Wallets> intent) {
         return catalog.isStriped(transfer.from().name())
                 ? new GuardedRequest(
-                                catalog,
-                                transfer.id(),
-                                List.of(transfer.from().text()),
-                                Optional.of(transfer),
-                                intent)
+                                catalog, transfer.id(), List.of(transfer.from().text()), Optional.of(transfer), intent)
                         .guarded()
                 : intent;
     }
@@ -59,24 +50,21 @@ record GuardedRequest(
 
     /** The intent, which a group of several partitions runs as {@code plan}. */
     Verb.Intent<Wallets> spread(IntFunction<Plan<Wallets>> plan) {
-        return new Verb.Intent<>(
-                intent.route(), intent.command(), intent.across(), Optional.of(plan));
+        return new Verb.Intent<>(intent.route(), intent.command(), intent.across(), Optional.of(plan));
     }
 
     /** {@code first} is the number of the group's lowest partition. */
     Plan.Step<Wallets> begin(int partitions, int first) {
         int tenant = intent.route().tenant();
-        IdUse use =
-                new IdUse(
-                        id,
-                        intent.route().deciding().partition(partitions).orElseThrow(),
-                        payers.stream()
-                                .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
-                                .toList(),
-                        routedBy);
+        IdUse use = new IdUse(
+                id,
+                intent.route().deciding().partition(partitions).orElseThrow(),
+                payers.stream()
+                        .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
+                        .toList(),
+                routedBy);
         Plan.Step<Wallets> execute = new Plan.Execute<>(intent, Plan.Done::new);
-        if (use.payers().stream()
-                .allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {
+        if (use.payers().stream().allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {
             return execute;
         }
         IdGuard guard = new IdGuard(List.of(use), partitions, first);
@@ -92,27 +80,23 @@ record GuardedRequest(
         Command<Wallets> command = intent.command();
         return new Plan.Ask<>(
                 Map.of(rival.partition(), new ReadRival(rival, id, command).into(claims::add)),
-                answer ->
-                        claims.isEmpty()
-                                ? new Plan.Done<>(answer)
-                                : new Plan.Ask<>(
-                                        Map.of(
-                                                claims.get(0).partition() - first,
-                                                new ReadOutcome(claims.get(0), command, answer)
-                                                        .asQuestion()),
-                                        Plan.Done::new));
+                answer -> claims.isEmpty()
+                        ? new Plan.Done<>(answer)
+                        : new Plan.Ask<>(
+                                Map.of(
+                                        claims.get(0).partition() - first,
+                                        new ReadOutcome(claims.get(0), command, answer).asQuestion()),
+                                Plan.Done::new));
     }
 
     private record ReadRival(IdGuard.Rival rival, CommandId id, Command<Wallets> command)
             implements Lookup<Wallets, IdClaim> {
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<IdClaim> found) {
-            return new Finding.Logged<>(
-                    rival.sequence(),
-                    (state, event, moment) -> {
-                        IdsClaimed.find(event, rival.scope(), id.value()).ifPresent(found);
-                        return answer(command, state, event, moment);
-                    });
+            return new Finding.Logged<>(rival.sequence(), (state, event, moment) -> {
+                IdsClaimed.find(event, rival.scope(), id.value()).ifPresent(found);
+                return answer(command, state, event, moment);
+            });
         }
     }
 
@@ -128,18 +112,15 @@ record GuardedRequest(
             long sequence = committed.sequenceOf(claim.owner(), claim.id());
             return sequence == 0
                     ? new Finding.Found<>(otherwise)
-                    : new Finding.Logged<>(
-                            sequence,
-                            (state, event, moment) -> answer(command, state, event, moment));
+                    : new Finding.Logged<>(sequence, (state, event, moment) -> answer(command, state, event, moment));
         }
     }
 
     @SuppressWarnings("unchecked")
     private static Finding<Wallets> answer(
             Command<Wallets> command, Wallets state, Event<Wallets> event, Moment moment) {
-        return new Finding.Found<>(
-                ((IdempotentCommand<Wallets>) command)
-                        .mismatch(state, event, moment)
-                        .orElseGet(() -> event.answer(state, moment)));
+        return new Finding.Found<>(((IdempotentCommand<Wallets>) command)
+                .mismatch(state, event, moment)
+                .orElseGet(() -> event.answer(state, moment)));
     }
 }

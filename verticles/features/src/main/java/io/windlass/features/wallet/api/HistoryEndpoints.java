@@ -23,41 +23,31 @@ final class HistoryEndpoints {
     private static final String ACCOUNTS = "/v1/accounts";
     private static final String PATH = ACCOUNTS + "/{account_id}";
 
-    static final List<Endpoint<Wallets>> ALL =
-            List.of(
-                    WalletEndpoints.get(
-                            141,
-                            ACCOUNTS,
-                            "Lists accounts in the order in which they were opened",
-                            List.of(
-                                    HistoryFields.PREFIX,
-                                    HistoryFields.LIMIT,
-                                    HistoryFields.ACCOUNTS_CURSOR),
-                            new Verb.Ask<>(
-                                    HistoryResults.ACCOUNTS,
-                                    request -> Read.good(new AccountList(request)))),
-                    WalletEndpoints.get(
-                            142,
-                            PATH + "/explain",
-                            "Reads the event that produced a current or historical balance",
-                            List.of(
-                                    WalletFields.ACCOUNT_ID,
-                                    HistoryFields.AT_TIME,
-                                    HistoryFields.AT_POSITION),
-                            new Verb.Ask<>(
-                                    HistoryResults.EXPLANATION, request -> balance(request, true))),
-                    WalletEndpoints.get(
-                            143,
-                            PATH + "/statement",
-                            "Reads the statement of an account",
-                            List.of(
-                                    WalletFields.ACCOUNT_ID,
-                                    HistoryFields.FROM,
-                                    HistoryFields.TO,
-                                    HistoryFields.LIMIT,
-                                    HistoryFields.ORDER,
-                                    HistoryFields.CURSOR),
-                            new Verb.Ask<>(HistoryResults.STATEMENT, HistoryEndpoints::statement)));
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            WalletEndpoints.get(
+                    141,
+                    ACCOUNTS,
+                    "Lists accounts in the order in which they were opened",
+                    List.of(HistoryFields.PREFIX, HistoryFields.LIMIT, HistoryFields.ACCOUNTS_CURSOR),
+                    new Verb.Ask<>(HistoryResults.ACCOUNTS, request -> Read.good(new AccountList(request)))),
+            WalletEndpoints.get(
+                    142,
+                    PATH + "/explain",
+                    "Reads the event that produced a current or historical balance",
+                    List.of(WalletFields.ACCOUNT_ID, HistoryFields.AT_TIME, HistoryFields.AT_POSITION),
+                    new Verb.Ask<>(HistoryResults.EXPLANATION, request -> balance(request, true))),
+            WalletEndpoints.get(
+                    143,
+                    PATH + "/statement",
+                    "Reads the statement of an account",
+                    List.of(
+                            WalletFields.ACCOUNT_ID,
+                            HistoryFields.FROM,
+                            HistoryFields.TO,
+                            HistoryFields.LIMIT,
+                            HistoryFields.ORDER,
+                            HistoryFields.CURSOR),
+                    new Verb.Ask<>(HistoryResults.STATEMENT, HistoryEndpoints::statement)));
 
     private HistoryEndpoints() {}
 
@@ -67,21 +57,12 @@ final class HistoryEndpoints {
         int tenant = request.tenant();
         if (Catalog.isStriped(request, accountId)) {
             return PastMoment.of(request)
-                    .then(
-                            then ->
-                                    Read.good(
-                                            new StripedBalanceAt(
-                                                    tenant, accountId, then, explains)));
+                    .then(then -> Read.good(new StripedBalanceAt(tenant, accountId, then, explains)));
         }
         BalanceAt.Shown shown = explains ? BalanceAt::explanation : BalanceAt::balance;
         return PastMoment.of(request)
-                .then(
-                        then ->
-                                Read.good(
-                                        Stripes.unlessStriped(
-                                                tenant,
-                                                accountId,
-                                                new BalanceAt(tenant, accountId, then, shown))));
+                .then(then -> Read.good(
+                        Stripes.unlessStriped(tenant, accountId, new BalanceAt(tenant, accountId, then, shown))));
     }
 
     private static Read<Verb.Asking<Wallets>> statement(Request request) {
@@ -91,16 +72,7 @@ final class HistoryEndpoints {
             return StripedStatement.of(request);
         }
         return StatementCursor.of(request)
-                .then(
-                        place ->
-                                Read.good(
-                                        Stripes.unlessStriped(
-                                                tenant,
-                                                accountId,
-                                                new Statement(
-                                                        tenant,
-                                                        accountId,
-                                                        place,
-                                                        HistoryFields.limit(request)))));
+                .then(place -> Read.good(Stripes.unlessStriped(
+                        tenant, accountId, new Statement(tenant, accountId, place, HistoryFields.limit(request)))));
     }
 }

@@ -14,101 +14,81 @@ final class HistoryResults {
     private static final Member NEXT =
             Member.of("next_cursor", Shapes.text("^[A-Za-z0-9_-]+$", "AQ")).orNull();
 
-    static final Result ACCOUNTS =
-            Result.of(Member.of("accounts", Shapes.list(WalletResults.ACCOUNT)), NEXT);
+    static final Result ACCOUNTS = Result.of(Member.of("accounts", Shapes.list(WalletResults.ACCOUNT)), NEXT);
 
-    private static final Result ROW =
-            Result.of(
-                    Member.of("position", Shapes.position()),
-                    Member.of("time", Shapes.time()),
-                    Member.of("type", Shapes.text("^[A-Za-z]+$", "Transferred")),
-                    Member.of("transaction_id", Shapes.text("t-1")).orNull(),
-                    Member.of("counterparty", Shapes.text("bank")).orNull(),
-                    WalletResults.amount("amount", "25.00"),
-                    Member.of("direction", Shapes.words(List.of("credit", "debit"))),
-                    WalletResults.amount("balance_after", "25.00"),
-                    Member.of(WalletFields.DESCRIPTION),
-                    Member.of("leg", Shapes.whole(0, 0)),
-                    Member.of(WalletFields.VALUE_DATE).orNull());
+    private static final Result ROW = Result.of(
+            Member.of("position", Shapes.position()),
+            Member.of("time", Shapes.time()),
+            Member.of("type", Shapes.text("^[A-Za-z]+$", "Transferred")),
+            Member.of("transaction_id", Shapes.text("t-1")).orNull(),
+            Member.of("counterparty", Shapes.text("bank")).orNull(),
+            WalletResults.amount("amount", "25.00"),
+            Member.of("direction", Shapes.words(List.of("credit", "debit"))),
+            WalletResults.amount("balance_after", "25.00"),
+            Member.of(WalletFields.DESCRIPTION),
+            Member.of("leg", Shapes.whole(0, 0)),
+            Member.of(WalletFields.VALUE_DATE).orNull());
 
     private static final Result BALANCE =
             Result.of(WalletResults.amount("balance", "0.00"), Member.of("at", Shapes.time()));
 
-    static final Result EXPLANATION =
-            new Result(
-                    Stream.concat(
-                                    WalletResults.BALANCE.members().stream(),
-                                    Stream.of(
-                                            Member.of("event", new Result.One(ROW)),
-                                            Member.of("previous_position", Shapes.position())
-                                                    .orNull()))
-                            .toList());
+    static final Result EXPLANATION = new Result(Stream.concat(
+                    WalletResults.BALANCE.members().stream(),
+                    Stream.of(
+                            Member.of("event", new Result.One(ROW)),
+                            Member.of("previous_position", Shapes.position()).orNull()))
+            .toList());
 
-    static final Result STATEMENT =
-            Result.of(
-                    Member.of("opening", new Result.One(BALANCE)),
-                    Member.of("rows", Shapes.list(ROW)),
-                    Member.of("closing", new Result.One(BALANCE)),
-                    NEXT);
+    static final Result STATEMENT = Result.of(
+            Member.of("opening", new Result.One(BALANCE)),
+            Member.of("rows", Shapes.list(ROW)),
+            Member.of("closing", new Result.One(BALANCE)),
+            NEXT);
 
-    static final Result BALANCES =
-            Result.of(
-                    Member.of("cut", new Result.Value(HistoryFields.CUT.type(), "[\"1:4\"]")),
-                    Member.of("balances", Shapes.list(WalletResults.BALANCE)),
+    static final Result BALANCES = Result.of(
+            Member.of("cut", new Result.Value(HistoryFields.CUT.type(), "[\"1:4\"]")),
+            Member.of("balances", Shapes.list(WalletResults.BALANCE)),
+            Member.of("missing", new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
+            Member.of(
+                    "in_transit",
+                    Shapes.list(Result.of(
+                            Member.of("account_id", Shapes.text("%transit")),
+                            Member.of("currency", Shapes.text("USD")),
+                            WalletResults.amount("posted", "-25.00")))));
+
+    static final Result HOLDS = Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
+
+    private static final Member CUT = Member.of("cut", new Result.Value(EventCut.INSIDE, "1:5,2:44"));
+    private static final Member NEXT_CUTS = Member.of("next_cursor", new Result.Value(EventCut.BETWEEN, "1:5-1:9"))
+            .orNull();
+
+    static final Result EVENTS = new Result(
+            List.of(
                     Member.of(
-                            "missing",
-                            new Result.Value(HistoryFields.ACCOUNT_IDS.type(), "[\"nobody\"]")),
-                    Member.of(
-                            "in_transit",
-                            Shapes.list(
-                                    Result.of(
-                                            Member.of("account_id", Shapes.text("%transit")),
-                                            Member.of("currency", Shapes.text("USD")),
-                                            WalletResults.amount("posted", "-25.00")))));
-
-    static final Result HOLDS =
-            Result.of(Member.of("holds", Shapes.list(WalletResults.HOLD)), NEXT);
-
-    private static final Member CUT =
-            Member.of("cut", new Result.Value(EventCut.INSIDE, "1:5,2:44"));
-    private static final Member NEXT_CUTS =
-            Member.of("next_cursor", new Result.Value(EventCut.BETWEEN, "1:5-1:9")).orNull();
-
-    static final Result EVENTS =
-            new Result(
-                    List.of(
-                            Member.of(
-                                    "events",
-                                    Shapes.list(
-                                            Result.of(
-                                                    CUT,
-                                                    Member.of("position", Shapes.position()),
-                                                    Member.of("time", Shapes.time()),
-                                                    Member.of(
-                                                            "type",
-                                                            Shapes.text(
-                                                                    "^[A-Za-z.]+$",
-                                                                    "transfer.succeeded")),
-                                                    Member.of("data", Shapes.members("{}"))))),
-                            CUT,
-                            NEXT_CUTS),
-                    "application/x-ndjson");
+                            "events",
+                            Shapes.list(Result.of(
+                                    CUT,
+                                    Member.of("position", Shapes.position()),
+                                    Member.of("time", Shapes.time()),
+                                    Member.of("type", Shapes.text("^[A-Za-z.]+$", "transfer.succeeded")),
+                                    Member.of("data", Shapes.members("{}"))))),
+                    CUT,
+                    NEXT_CUTS),
+            "application/x-ndjson");
 
     static final Result TRANSFERS =
             Result.of(Member.of("transfers", Shapes.list(WalletResults.MOVEMENT)), CUT, NEXT_CUTS);
 
-    static final Result JOURNAL =
-            new Result(
-                    List.of(
-                            Member.of(
-                                    "entries",
-                                    Shapes.list(
-                                            Result.of(
-                                                    Member.of("position", Shapes.position()),
-                                                    Member.of("text", Shapes.text("2026-11-22"))))),
-                            CUT,
-                            NEXT_CUTS),
-                    "text/plain");
+    static final Result JOURNAL = new Result(
+            List.of(
+                    Member.of(
+                            "entries",
+                            Shapes.list(Result.of(
+                                    Member.of("position", Shapes.position()),
+                                    Member.of("text", Shapes.text("2026-11-22"))))),
+                    CUT,
+                    NEXT_CUTS),
+            "text/plain");
 
     private HistoryResults() {}
 }

@@ -43,88 +43,67 @@ final class HoldEndpoints {
     /** The default lifetime of a hold: a week, within which a card payment is settled. */
     static final long USUAL_SECONDS = 7 * 86_400;
 
-    static final List<Endpoint<Wallets>> ALL =
-            List.of(
-                    post(
-                            131,
-                            PATH,
-                            "Places a hold: reserves funds for a later capture",
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            post(
+                    131,
+                    PATH,
+                    "Places a hold: reserves funds for a later capture",
+                    WalletFields.NEW_HOLD,
+                    List.of(
+                            WalletFields.HOLDER,
+                            WalletFields.RECEIVER,
+                            WalletFields.AMOUNT,
+                            WalletFields.CURRENCY,
                             WalletFields.NEW_HOLD,
-                            List.of(
-                                    WalletFields.HOLDER,
-                                    WalletFields.RECEIVER,
-                                    WalletFields.AMOUNT,
-                                    WalletFields.CURRENCY,
-                                    WalletFields.NEW_HOLD,
-                                    WalletFields.EXPIRES_IN),
-                            new Verb.Submit<>(
-                                    WalletResults.HOLD,
-                                    List.of(Answer.Success.CREATED, Answer.Success.PENDING),
-                                    HoldEndpoints::place)),
-                    WalletEndpoints.get(
-                            137,
-                            PATH,
-                            "Lists the open holds, of all accounts or of one payer",
-                            List.of(
-                                    HistoryFields.ACCOUNT,
-                                    HistoryFields.LIMIT,
-                                    HistoryFields.HOLDS_CURSOR),
-                            new Verb.Ask<>(
-                                    HistoryResults.HOLDS,
-                                    request -> Read.good(new HoldList(request)))),
-                    WalletEndpoints.get(
-                            132,
-                            ONE,
-                            "Reads a hold",
-                            List.of(WalletFields.HOLD_ID, WalletFields.HOLDER_QUERY),
-                            new Verb.Ask<>(WalletResults.HOLD_FOUND, HoldEndpoints::lookUp)),
-                    post(
-                            133,
-                            ONE + "/capture",
-                            "Captures a hold, in full or in part",
+                            WalletFields.EXPIRES_IN),
+                    new Verb.Submit<>(
+                            WalletResults.HOLD,
+                            List.of(Answer.Success.CREATED, Answer.Success.PENDING),
+                            HoldEndpoints::place)),
+            WalletEndpoints.get(
+                    137,
+                    PATH,
+                    "Lists the open holds, of all accounts or of one payer",
+                    List.of(HistoryFields.ACCOUNT, HistoryFields.LIMIT, HistoryFields.HOLDS_CURSOR),
+                    new Verb.Ask<>(HistoryResults.HOLDS, request -> Read.good(new HoldList(request)))),
+            WalletEndpoints.get(
+                    132,
+                    ONE,
+                    "Reads a hold",
+                    List.of(WalletFields.HOLD_ID, WalletFields.HOLDER_QUERY),
+                    new Verb.Ask<>(WalletResults.HOLD_FOUND, HoldEndpoints::lookUp)),
+            post(
+                    133,
+                    ONE + "/capture",
+                    "Captures a hold, in full or in part",
+                    WalletFields.HOLD_STEP,
+                    List.of(
+                            WalletFields.HOLD_ID,
+                            WalletFields.HOLDER,
+                            WalletFields.RECEIVER,
+                            WalletFields.PART,
                             WalletFields.HOLD_STEP,
-                            List.of(
-                                    WalletFields.HOLD_ID,
-                                    WalletFields.HOLDER,
-                                    WalletFields.RECEIVER,
-                                    WalletFields.PART,
-                                    WalletFields.HOLD_STEP,
-                                    WalletFields.FINAL,
-                                    WalletFields.DESCRIPTION,
-                                    WalletFields.METADATA),
-                            new Verb.Submit<>(
-                                    WalletResults.CAPTURE,
-                                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                                    HoldEndpoints::capture)),
-                    post(
-                            134,
-                            ONE + "/void",
-                            "Voids a hold and releases the remaining funds",
-                            WalletFields.HOLD_STEP,
-                            List.of(
-                                    WalletFields.HOLD_ID,
-                                    WalletFields.HOLDER,
-                                    WalletFields.HOLD_STEP),
-                            new Verb.Submit<>(WalletResults.HOLD, HoldEndpoints::release)));
+                            WalletFields.FINAL,
+                            WalletFields.DESCRIPTION,
+                            WalletFields.METADATA),
+                    new Verb.Submit<>(
+                            WalletResults.CAPTURE,
+                            List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                            HoldEndpoints::capture)),
+            post(
+                    134,
+                    ONE + "/void",
+                    "Voids a hold and releases the remaining funds",
+                    WalletFields.HOLD_STEP,
+                    List.of(WalletFields.HOLD_ID, WalletFields.HOLDER, WalletFields.HOLD_STEP),
+                    new Verb.Submit<>(WalletResults.HOLD, HoldEndpoints::release)));
 
     private HoldEndpoints() {}
 
     private static Endpoint<Wallets> post(
-            int number,
-            String path,
-            String summary,
-            Field<String> id,
-            List<Field<?>> fields,
-            Verb<Wallets> verb) {
+            int number, String path, String summary, Field<String> id, List<Field<?>> fields, Verb<Wallets> verb) {
         return new Endpoint<>(
-                number,
-                Endpoint.Method.POST,
-                path,
-                Endpoint.Scope.WRITE,
-                summary,
-                fields,
-                Optional.of(id),
-                verb);
+                number, Endpoint.Method.POST, path, Endpoint.Scope.WRITE, summary, fields, Optional.of(id), verb);
     }
 
     private static Read<Verb.Intent<Wallets>> place(Request request) {
@@ -132,15 +111,11 @@ final class HoldEndpoints {
         String to = request.find(WalletFields.RECEIVER).orElse("");
         long seconds = request.find(WalletFields.EXPIRES_IN).orElse(USUAL_SECONDS);
         return TransferEndpoints.transfer(request, WalletFields.NEW_HOLD, from, to)
-                .then(
-                        order -> {
-                            PlaceHold hold = new PlaceHold(order, seconds);
-                            return Read.good(
-                                    new Verb.Intent<>(
-                                            route(request, from, to),
-                                            hold,
-                                            partition -> new HoldAcross(hold, partition, true)));
-                        });
+                .then(order -> {
+                    PlaceHold hold = new PlaceHold(order, seconds);
+                    return Read.good(new Verb.Intent<>(
+                            route(request, from, to), hold, partition -> new HoldAcross(hold, partition, true)));
+                });
     }
 
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
@@ -149,19 +124,12 @@ final class HoldEndpoints {
         }
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
-        return Read.good(
-                new Verb.Intent<>(
-                        route(request, target.from(), to),
-                        capture(request, target, to, false),
-                        Optional.of(
-                                places -> {
-                                    int payer = places.of(target.from());
-                                    int receiver = to.isEmpty() ? payer : places.of(to);
-                                    return new CaptureAcross(
-                                            capture(request, target, to, payer != receiver),
-                                            payer,
-                                            receiver);
-                                })));
+        return Read.good(new Verb.Intent<>(
+                route(request, target.from(), to), capture(request, target, to, false), Optional.of(places -> {
+                    int payer = places.of(target.from());
+                    int receiver = to.isEmpty() ? payer : places.of(to);
+                    return new CaptureAcross(capture(request, target, to, payer != receiver), payer, receiver);
+                })));
     }
 
     private static HoldCommand.CaptureHold capture(
@@ -179,18 +147,14 @@ final class HoldEndpoints {
 
     private static Read<Verb.Intent<Wallets>> release(Request request) {
         HoldCommand.Target target = target(request);
-        return Read.good(
-                new Verb.Intent<>(
-                        route(request, target.from(), ""),
-                        new HoldCommand.VoidHold(
-                                target, CommandId.of(request.get(WalletFields.HOLD_STEP)))));
+        return Read.good(new Verb.Intent<>(
+                route(request, target.from(), ""),
+                new HoldCommand.VoidHold(target, CommandId.of(request.get(WalletFields.HOLD_STEP)))));
     }
 
     private static HoldCommand.Target target(Request request) {
         return new HoldCommand.Target(
-                request.tenant(),
-                request.get(WalletFields.HOLDER),
-                CommandId.of(request.get(WalletFields.HOLD_ID)));
+                request.tenant(), request.get(WalletFields.HOLDER), CommandId.of(request.get(WalletFields.HOLD_ID)));
     }
 
     /** A hold stays with the home stripe of a striped payer, where captures find it. */
@@ -203,10 +167,8 @@ final class HoldEndpoints {
     private static Read<Verb.Inquiry<Wallets>> lookUp(Request request) {
         String from = request.get(WalletFields.HOLDER_QUERY);
         CommandId id = CommandId.of(request.get(WalletFields.HOLD_ID));
-        return Read.good(
-                new Verb.Inquiry<>(
-                        Route.of(request.tenant(), from),
-                        new HoldById(Hold.Id.of(request.tenant(), from, id))));
+        return Read.good(new Verb.Inquiry<>(
+                Route.of(request.tenant(), from), new HoldById(Hold.Id.of(request.tenant(), from, id))));
     }
 
     /** Asks for the state of a hold, however old. */
@@ -221,8 +183,7 @@ final class HoldEndpoints {
         public Finding<Wallets> ask(Wallets committed, Moment now) {
             Optional<Hold> open = Holds.of(committed).find(id);
             if (open.isPresent()) {
-                return new Finding.Found<>(
-                        Answer.done(HoldDocument.of(open.get(), Hold.Status.HELD, committed, now)));
+                return new Finding.Found<>(Answer.done(HoldDocument.of(open.get(), Hold.Status.HELD, committed, now)));
             }
             Optional<HoldClaim> claim = Holds.of(committed).claimOf(id);
             if (claim.isPresent()) {
@@ -234,23 +195,16 @@ final class HoldEndpoints {
             if (begun != 0) {
                 return new Finding.Logged<>(begun, this::render);
             }
-            Optional<DecidedId> last =
-                    Holds.of(committed)
-                            .end(id)
-                            .or(() -> committed.decided(id.account(), id.hold()));
-            return last.<Finding<Wallets>>map(
-                            event -> new Finding.Logged<>(event.sequence(), this::render))
+            Optional<DecidedId> last = Holds.of(committed).end(id).or(() -> committed.decided(id.account(), id.hold()));
+            return last.<Finding<Wallets>>map(event -> new Finding.Logged<>(event.sequence(), this::render))
                     .orElseGet(() -> new Finding.Found<>(notFound()));
         }
 
         private Finding<Wallets> render(Wallets state, Event<Wallets> event, Moment moment) {
-            Optional<Document> document =
-                    event instanceof HoldEvent hold
-                            ? Optional.of(hold.document(state, moment))
-                            : LegsApplied.of(event)
-                                    .flatMap(legs -> legs.document(id, state, moment));
-            return new Finding.Found<>(
-                    document.<Answer>map(Answer::done).orElseGet(HoldById::notFound));
+            Optional<Document> document = event instanceof HoldEvent hold
+                    ? Optional.of(hold.document(state, moment))
+                    : LegsApplied.of(event).flatMap(legs -> legs.document(id, state, moment));
+            return new Finding.Found<>(document.<Answer>map(Answer::done).orElseGet(HoldById::notFound));
         }
 
         private static Answer notFound() {

@@ -37,9 +37,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         }
 
         long seconds() {
-            return (Long)
-                    values.getOrDefault(
-                            WalletFields.EXPIRES_IN.name(), HoldEndpoints.USUAL_SECONDS);
+            return (Long) values.getOrDefault(WalletFields.EXPIRES_IN.name(), HoldEndpoints.USUAL_SECONDS);
         }
 
         boolean isFinal() {
@@ -49,27 +47,22 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
 
     private static List<Field<?>> fields(HoldLeg.Op op) {
         return switch (op) {
-            case TRANSFER ->
-                    List.of(
-                            WalletFields.FROM,
-                            WalletFields.TO,
-                            WalletFields.AMOUNT,
-                            WalletFields.CURRENCY);
+            case TRANSFER -> List.of(WalletFields.FROM, WalletFields.TO, WalletFields.AMOUNT, WalletFields.CURRENCY);
             case HOLD ->
-                    List.of(
-                            WalletFields.LEG_HOLD,
-                            WalletFields.HOLDER,
-                            WalletFields.RECEIVER,
-                            WalletFields.AMOUNT,
-                            WalletFields.CURRENCY,
-                            WalletFields.EXPIRES_IN);
+                List.of(
+                        WalletFields.LEG_HOLD,
+                        WalletFields.HOLDER,
+                        WalletFields.RECEIVER,
+                        WalletFields.AMOUNT,
+                        WalletFields.CURRENCY,
+                        WalletFields.EXPIRES_IN);
             case CAPTURE ->
-                    List.of(
-                            WalletFields.LEG_HOLD,
-                            WalletFields.HOLDER,
-                            WalletFields.RECEIVER,
-                            WalletFields.PART,
-                            WalletFields.FINAL);
+                List.of(
+                        WalletFields.LEG_HOLD,
+                        WalletFields.HOLDER,
+                        WalletFields.RECEIVER,
+                        WalletFields.PART,
+                        WalletFields.FINAL);
             case VOID -> List.of(WalletFields.LEG_HOLD, WalletFields.HOLDER);
         };
     }
@@ -102,9 +95,7 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
         return Read.bad(
                 INVALID_FIELD,
                 name,
-                "each of "
-                        + name
-                        + " must be an object whose op is transfer, hold, capture or void");
+                "each of " + name + " must be an object whose op is transfer, hold, capture or void");
     }
 
     private static Read<Wanted> leg(HoldLeg.Op op, Map<?, ?> leg) {
@@ -136,7 +127,8 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
 
     @Override
     public Document schema() {
-        List<Document> kinds = Stream.of(HoldLeg.Op.values()).map(LegsType::schema).toList();
+        List<Document> kinds =
+                Stream.of(HoldLeg.Op.values()).map(LegsType::schema).toList();
         return out -> {
             out.text("type", "array");
             out.number("minItems", LEGS_MIN);
@@ -146,11 +138,8 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     }
 
     private static Document schema(HoldLeg.Op op) {
-        List<String> required =
-                new ArrayList<>(op == HoldLeg.Op.TRANSFER ? List.of() : List.of(OP));
-        fields(op).stream()
-                .filter(field -> field.missing().isPresent())
-                .forEach(field -> required.add(field.name()));
+        List<String> required = new ArrayList<>(op == HoldLeg.Op.TRANSFER ? List.of() : List.of(OP));
+        fields(op).stream().filter(field -> field.missing().isPresent()).forEach(field -> required.add(field.name()));
         return out -> {
             // Generators name a class after the title, and "void" alone is a reserved word.
             out.text("title", op.word() + "_leg");
@@ -162,22 +151,17 @@ final class LegsType implements FieldType<List<LegsType.Wanted>> {
     }
 
     private static void properties(DocumentWriter out, HoldLeg.Op op) {
-        out.object(
-                OP,
-                word -> {
-                    word.text("type", "string");
-                    word.texts("enum", List.of(op.word()));
-                });
+        out.object(OP, word -> {
+            word.text("type", "string");
+            word.texts("enum", List.of(op.word()));
+        });
         for (Field<?> field : fields(op)) {
-            out.object(
-                    field.name(),
-                    schema -> {
-                        field.type().schema().write(schema);
-                        if (field.read(field.example()) instanceof Read.Good<?> good
-                                && good.value() instanceof String) {
-                            schema.texts("examples", List.of(field.example()));
-                        }
-                    });
+            out.object(field.name(), schema -> {
+                field.type().schema().write(schema);
+                if (field.read(field.example()) instanceof Read.Good<?> good && good.value() instanceof String) {
+                    schema.texts("examples", List.of(field.example()));
+                }
+            });
         }
     }
 }

@@ -15,27 +15,24 @@ import java.util.Optional;
 
 /** The endpoint that changes the metadata of an account. */
 final class MetadataEndpoint {
-    static final Endpoint<Wallets> ONLY =
-            new Endpoint<>(
-                    135,
-                    Endpoint.Method.POST,
-                    "/v1/accounts/{account_id}/metadata",
-                    Endpoint.Scope.WRITE,
-                    "Replaces the metadata of an account",
-                    List.of(
-                            WalletFields.ACCOUNT_ID,
-                            WalletFields.NEW_METADATA,
-                            WalletFields.IF_VERSION,
-                            Preconditions.IF_MATCH),
-                    Optional.empty(),
-                    new Verb.Run<>(WalletResults.ACCOUNT, MetadataEndpoint::read));
+    static final Endpoint<Wallets> ONLY = new Endpoint<>(
+            135,
+            Endpoint.Method.POST,
+            "/v1/accounts/{account_id}/metadata",
+            Endpoint.Scope.WRITE,
+            "Replaces the metadata of an account",
+            List.of(
+                    WalletFields.ACCOUNT_ID,
+                    WalletFields.NEW_METADATA,
+                    WalletFields.IF_VERSION,
+                    Preconditions.IF_MATCH),
+            Optional.empty(),
+            new Verb.Run<>(WalletResults.ACCOUNT, MetadataEndpoint::read));
 
     private MetadataEndpoint() {}
 
     private static Read<Plan<Wallets>> read(Request request) {
         Metadata metadata = request.get(WalletFields.NEW_METADATA);
-        return Read.good(
-                StripedChange.of(
-                        request, target -> new AccountCommand.SetMetadata(target, metadata)));
+        return Read.good(StripedChange.of(request, target -> new AccountCommand.SetMetadata(target, metadata)));
     }
 }

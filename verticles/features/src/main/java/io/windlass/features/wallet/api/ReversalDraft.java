@@ -52,32 +52,22 @@ final class ReversalDraft {
 
     static Read<Verb.Preparation<Wallets>> read(Request request) {
         ReversalDraft draft = new ReversalDraft(request);
-        WantedPayment wanted =
-                new WantedPayment(
-                        request,
-                        request.get(WalletFields.FROM),
-                        draft.original,
-                        request.find(WalletFields.PAID),
-                        request.find(WalletFields.CAPTURED));
-        return Read.good(
-                new Verb.Preparation<>(
-                        new TransferSearch<>(
-                                wanted,
-                                new ReadPaid(),
-                                draft::ofTransfer,
-                                Optional.of(draft::ofParts)),
-                        () -> draft.intent.orElseThrow()));
+        WantedPayment wanted = new WantedPayment(
+                request,
+                request.get(WalletFields.FROM),
+                draft.original,
+                request.find(WalletFields.PAID),
+                request.find(WalletFields.CAPTURED));
+        return Read.good(new Verb.Preparation<>(
+                new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)),
+                () -> draft.intent.orElseThrow()));
     }
 
     /**
      * A transfer that has moved money, with the stripes that its partition has of both accounts.
      */
     private record Paid(
-            Transfer transfer,
-            Currency money,
-            int partition,
-            Optional<Stripe> payer,
-            Optional<Stripe> receiver) {}
+            Transfer transfer, Currency money, int partition, Optional<Stripe> payer, Optional<Stripe> receiver) {}
 
     private record ReadPaid() implements TransferSearch.Reader<Optional<Paid>> {
         @Override
@@ -86,13 +76,12 @@ final class ReversalDraft {
                 return Optional.empty();
             }
             Transfer transfer = event.transfer(state);
-            return Optional.of(
-                    new Paid(
-                            transfer,
-                            state.currency(transfer.currency()),
-                            moment.partition(),
-                            state.stripes().find(transfer.from().name()),
-                            state.stripes().find(transfer.to().name())));
+            return Optional.of(new Paid(
+                    transfer,
+                    state.currency(transfer.currency()),
+                    moment.partition(),
+                    state.stripes().find(transfer.from().name()),
+                    state.stripes().find(transfer.to().name())));
         }
     }
 
@@ -105,16 +94,14 @@ final class ReversalDraft {
         }
         Transfer transfer = paid.get().transfer;
         Note.Original reversed = new Note.Original(original, transfer.amount(), amount.isEmpty());
-        return single(
-                transfer, paid.get().money, reversed, reversal -> route(paid.get(), reversal));
+        return single(transfer, paid.get().money, reversed, reversal -> route(paid.get(), reversal));
     }
 
     /** Money goes back through the stripes of the partition that has the original. */
     private Route route(Paid paid, Transfer reversal) {
         int partition = paid.partition;
         String from = reversal.from().text();
-        Optional<Stripe> receiver =
-                paid.payer.filter(stripe -> stripe.partitionOf(tenant, from) == partition);
+        Optional<Stripe> receiver = paid.payer.filter(stripe -> stripe.partitionOf(tenant, from) == partition);
         return paid.receiver
                 .or(() -> receiver)
                 .map(stripe -> stripe.routeTo(tenant, partition))
@@ -124,7 +111,8 @@ final class ReversalDraft {
     /** One partition caps all reversals of a part, so its route must not depend on their ids. */
     private Route route(Transfer reversal) {
         Catalog catalog = Catalog.of(request);
-        return catalog.isStriped(reversal.from().name()) && catalog.isStriped(reversal.to().name())
+        return catalog.isStriped(reversal.from().name())
+                        && catalog.isStriped(reversal.to().name())
                 ? Route.of(tenant, original.words())
                 : catalog.route(reversal);
     }
@@ -138,62 +126,43 @@ final class ReversalDraft {
         }
         Optional<Long> leg = request.find(WalletFields.LEG);
         Optional<String> to = request.find(WalletFields.PAID);
-        List<Transaction.Part> parts =
-                found.legs().stream()
-                        .filter(part -> leg.orElse((long) part.leg()) == part.leg())
-                        .filter(part -> to.map(part.transfer().to().text()::equals).orElse(true))
-                        .toList();
+        List<Transaction.Part> parts = found.legs().stream()
+                .filter(part -> leg.orElse((long) part.leg()) == part.leg())
+                .filter(part -> to.map(part.transfer().to().text()::equals).orElse(true))
+                .toList();
         if (parts.isEmpty()) {
             return invalid(
                     leg.isPresent() ? WalletFields.LEG : WalletFields.PAID,
                     "no leg that has moved money has this index and receiver");
         }
         if (parts.size() == 1) {
-            return single(
-                    parts.get(0).transfer(),
-                    parts.get(0).money(),
-                    reversed(found, parts.get(0)),
-                    this::route);
+            return single(parts.get(0).transfer(), parts.get(0).money(), reversed(found, parts.get(0)), this::route);
         }
         return amount.isPresent()
-                ? invalid(
-                        WalletFields.LEG,
-                        "an amount goes back from one leg of a group: name it with leg")
+                ? invalid(WalletFields.LEG, "an amount goes back from one leg of a group: name it with leg")
                 : group(found, parts);
     }
 
     private Note.Original reversed(Transaction found, Transaction.Part part) {
-        return new Note.Original(
-                original, part.transfer().amount(), amount.isEmpty(), Optional.of(found.key(part)));
+        return new Note.Original(original, part.transfer().amount(), amount.isEmpty(), Optional.of(found.key(part)));
     }
 
     /** A missing amount becomes 0, which the paying partition replaces with the whole remainder. */
-    private Answer single(
-            Transfer transfer,
-            Currency money,
-            Note.Original reversed,
-            Function<Transfer, Route> router) {
-        Read<Long> units =
-                amount.map(text -> Amounts.positive(WalletFields.PART.name(), text, money))
-                        .orElse(Read.good(0L));
+    private Answer single(Transfer transfer, Currency money, Note.Original reversed, Function<Transfer, Route> router) {
+        Read<Long> units = amount.map(text -> Amounts.positive(WalletFields.PART.name(), text, money))
+                .orElse(Read.good(0L));
         if (units instanceof Read.Bad<Long> bad) {
             return bad.why();
         }
-        Transfer reversal =
-                back(
-                        transfer,
-                        ((Read.Good<Long>) units).value(),
-                        Note.of(request).reversing(Optional.of(reversed)));
-        intent =
-                Optional.of(
-                        GuardedRequest.of(
-                                Catalog.of(request),
-                                reversal,
-                                new Verb.Intent<>(
-                                        router.apply(reversal),
-                                        new NotedTransfer(reversal),
-                                        partition ->
-                                                new TransferAcross(reversal, partition, true))));
+        Transfer reversal = back(
+                transfer, ((Read.Good<Long>) units).value(), Note.of(request).reversing(Optional.of(reversed)));
+        intent = Optional.of(GuardedRequest.of(
+                Catalog.of(request),
+                reversal,
+                new Verb.Intent<>(
+                        router.apply(reversal),
+                        new NotedTransfer(reversal),
+                        partition -> new TransferAcross(reversal, partition, true))));
         return DRAFTED;
     }
 
@@ -209,27 +178,17 @@ final class ReversalDraft {
             long units = isAnyLeft ? part.restBefore(id) : part.transfer().amount();
             if (units > 0) {
                 Note note = legs.isEmpty() ? Note.of(request) : Note.NONE;
-                legs.add(
-                        back(
-                                part.transfer(),
-                                units,
-                                note.reversing(Optional.of(reversed(found, part)))));
+                legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }
-        intent =
-                Optional.of(
-                        new GroupIntent(
-                                        Catalog.of(request),
-                                        id,
-                                        legs.stream().map(this::route).toList(),
-                                        true)
-                                .ofTransfers(legs));
+        intent = Optional.of(new GroupIntent(
+                        Catalog.of(request), id, legs.stream().map(this::route).toList(), true)
+                .ofTransfers(legs));
         return DRAFTED;
     }
 
     private Transfer back(Transfer transfer, long units, Note note) {
-        return new Transfer(
-                id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
+        return new Transfer(id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
     }
 
     private static Answer invalid(Field<?> field, String detail) {

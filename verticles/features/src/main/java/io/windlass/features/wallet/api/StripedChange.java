@@ -31,8 +31,7 @@ import java.util.function.Function;
  * and closing, and the answer waits until every stripe has the change.
  */
 final class StripedChange implements Plan<Wallets> {
-    private static final Answer CHANGED =
-            Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED);
+    private static final Answer CHANGED = Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED);
 
     private final Function<AccountCommand.Target, AccountCommand> action;
     private final AccountCommand.Target target;
@@ -40,10 +39,7 @@ final class StripedChange implements Plan<Wallets> {
     private final boolean isStriped;
     private AccountCommand command;
 
-    private StripedChange(
-            Request request,
-            long ifVersion,
-            Function<AccountCommand.Target, AccountCommand> action) {
+    private StripedChange(Request request, long ifVersion, Function<AccountCommand.Target, AccountCommand> action) {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
 
         this.action = action;
@@ -54,44 +50,30 @@ final class StripedChange implements Plan<Wallets> {
     }
 
     /** The plan of a request to an existing account; {@code action} makes its command. */
-    static Plan<Wallets> of(
-            Request request, Function<AccountCommand.Target, AccountCommand> action) {
+    static Plan<Wallets> of(Request request, Function<AccountCommand.Target, AccountCommand> action) {
         long ifVersion = request.find(WalletFields.IF_VERSION).orElse(AccountCommand.ANY_VERSION);
         StripedChange change = new StripedChange(request, ifVersion, action);
-        Optional<String> tags =
-                request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
+        Optional<String> tags = request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
         if (tags.isEmpty()) {
             return count -> new Execute<>(change.intent(), Done::new);
         }
         // The version of the document with the tag detects a change between the two steps.
         long[] version = {ifVersion};
-        StripedAccount check =
-                new StripedAccount(
-                        change.name,
-                        account -> {
-                            version[0] = account.sum().version();
-                            boolean isSame =
-                                    Preconditions.hold(tags.get(), account.document())
-                                            && (ifVersion == AccountCommand.ANY_VERSION
-                                                    || ifVersion == version[0]);
-                            return isSame ? PartitionParts.KEPT : CHANGED;
-                        });
-        return count ->
-                new Query<>(
-                        check,
-                        Plan.ifAccepted(
-                                () ->
-                                        new Execute<>(
-                                                new StripedChange(request, version[0], action)
-                                                        .intent(),
-                                                StripedChange::asPrecondition)));
+        StripedAccount check = new StripedAccount(change.name, account -> {
+            version[0] = account.sum().version();
+            boolean isSame = Preconditions.hold(tags.get(), account.document())
+                    && (ifVersion == AccountCommand.ANY_VERSION || ifVersion == version[0]);
+            return isSame ? PartitionParts.KEPT : CHANGED;
+        });
+        return count -> new Query<>(
+                check,
+                Plan.ifAccepted(() -> new Execute<>(
+                        new StripedChange(request, version[0], action).intent(), StripedChange::asPrecondition)));
     }
 
     private static Step<Wallets> asPrecondition(Answer answer) {
-        boolean isChanged =
-                answer instanceof Rejected rejected
-                        && rejected.rejection().number()
-                                == WalletRejection.VERSION_MISMATCH.number();
+        boolean isChanged = answer instanceof Rejected rejected
+                && rejected.rejection().number() == WalletRejection.VERSION_MISMATCH.number();
         return new Done<>(isChanged ? CHANGED : answer);
     }
 
@@ -119,14 +101,10 @@ final class StripedChange implements Plan<Wallets> {
     /** Reads an account until all its stripes have the newest change, then answers. */
     static Step<Wallets> whenAlike(Id128 name, Function<StripedAccount, Answer> answer) {
         return new Query<>(
-                new StripedAccount(
-                        name,
-                        account ->
-                                account.isAlike() ? answer.apply(account) : Unavailable.UNDER_WAY),
-                read ->
-                        read instanceof Unavailable
-                                ? new Retry<>(() -> whenAlike(name, answer), Unavailable.UNDER_WAY)
-                                : new Done<>(read));
+                new StripedAccount(name, account -> account.isAlike() ? answer.apply(account) : Unavailable.UNDER_WAY),
+                read -> read instanceof Unavailable
+                        ? new Retry<>(() -> whenAlike(name, answer), Unavailable.UNDER_WAY)
+                        : new Done<>(read));
     }
 
     private Optional<Verb.Asking<Wallets>> precondition() {
@@ -141,9 +119,7 @@ final class StripedChange implements Plan<Wallets> {
     private record CheckUnstriped(Id128 name) implements Lookup<Wallets, Void> {
         @Override
         public Finding<Wallets> ask(Wallets committed, Moment now, Consumer<Void> found) {
-            return committed.stripes().has(name)
-                    ? new Finding.Found<>(SharedTable.STALE)
-                    : Lookup.done();
+            return committed.stripes().has(name) ? new Finding.Found<>(SharedTable.STALE) : Lookup.done();
         }
     }
 
@@ -151,16 +127,15 @@ final class StripedChange implements Plan<Wallets> {
         if (target.ifVersion() != AccountCommand.ANY_VERSION) {
             long version = account.sum().version();
             if (version != target.ifVersion()) {
-                return Answer.rejected(
-                        WalletRejection.VERSION_MISMATCH, out -> out.number("version", version));
+                return Answer.rejected(WalletRejection.VERSION_MISMATCH, out -> out.number("version", version));
             }
             // Every other change passes the home stripe, so its version detects one in between.
-            command =
-                    action.apply(
-                            new AccountCommand.Target(
-                                    target.tenant(), account.home().version(), target.accountId()));
+            command = action.apply(
+                    new AccountCommand.Target(target.tenant(), account.home().version(), target.accountId()));
         }
-        return closes() && account.home().state() == AccountState.OPEN && !account.sum().isEmpty()
+        return closes()
+                        && account.home().state() == AccountState.OPEN
+                        && !account.sum().isEmpty()
                 ? Answer.rejected(WalletRejection.ACCOUNT_NOT_EMPTY)
                 : PartitionParts.KEPT;
     }

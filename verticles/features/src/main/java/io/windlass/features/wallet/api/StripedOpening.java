@@ -29,18 +29,14 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
     /** The intent of an opening. External and system accounts without affinity get stripes. */
     static Verb.Intent<Wallets> of(Request request, OpenAccount opening) {
         String accountId = opening.accountId();
-        boolean isStriped =
-                opening.kind() != AccountKind.CUSTOMER
-                        && !accountId.contains(":")
-                        && (request.find(WalletFields.STRIPED).orElse(true)
-                                || Catalog.isStriped(request, accountId));
+        boolean isStriped = opening.kind() != AccountKind.CUSTOMER
+                && !accountId.contains(":")
+                && (request.find(WalletFields.STRIPED).orElse(true) || Catalog.isStriped(request, accountId));
         return new Verb.Intent<>(
                 Route.of(opening.tenant(), accountId),
                 opening,
                 Optional.empty(),
-                isStriped
-                        ? Optional.of(first -> new StripedOpening(opening, first))
-                        : Optional.empty());
+                isStriped ? Optional.of(first -> new StripedOpening(opening, first)) : Optional.empty());
     }
 
     /** Until an upgrade has raised the format, the account is opened without stripes. */
@@ -48,15 +44,11 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
     public Step<Wallets> begin(int partitions) {
         return submit(
                 new StripingCommand.OpenStriped(opening, first, partitions),
-                answer ->
-                        answer.equals(FormatFeature.TOO_NEW)
-                                ? submit(opening, this::decided)
-                                : decided(answer));
+                answer -> answer.equals(FormatFeature.TOO_NEW) ? submit(opening, this::decided) : decided(answer));
     }
 
     private Step<Wallets> submit(Command<Wallets> command, Function<Answer, Step<Wallets>> then) {
-        return new Execute<>(
-                new Verb.Intent<>(Route.of(opening.tenant(), opening.accountId()), command), then);
+        return new Execute<>(new Verb.Intent<>(Route.of(opening.tenant(), opening.accountId()), command), then);
     }
 
     private Step<Wallets> decided(Answer answer) {
@@ -65,9 +57,7 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
         }
         Id128 name = Wallets.name(opening.tenant(), opening.accountId());
         Step<Wallets> alike =
-                StripedChange.whenAlike(
-                        name,
-                        account -> new Answer.Accepted(accepted.success(), account.document()));
+                StripedChange.whenAlike(name, account -> new Answer.Accepted(accepted.success(), account.document()));
         // Without the mark, which format 2 refuses, ids of the account are looked for in all
         // partitions.
         return accepted.success() == Answer.Success.CREATED

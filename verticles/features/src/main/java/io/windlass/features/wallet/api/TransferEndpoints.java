@@ -45,92 +45,77 @@ import java.util.Optional;
 final class TransferEndpoints {
 
     private static final Optional<String> TCC = Optional.of("tcc");
-    private static final List<Answer.Success> SUCCESSES =
-            List.of(Answer.Success.DONE, Answer.Success.PENDING);
+    private static final List<Answer.Success> SUCCESSES = List.of(Answer.Success.DONE, Answer.Success.PENDING);
     private static final Verb.Submit<Wallets> SUBMIT =
-            new Verb.Submit<>(
-                    WalletResults.TRANSFER, SUCCESSES, request -> read(request, Optional.empty()));
-    private static final Verb.Submit<Wallets> SUBMIT_DATED =
-            new Verb.Submit<>(
-                    WalletResults.TRANSFER,
-                    SUCCESSES,
-                    request -> read(request, request.find(WalletFields.VALUE_DATE)));
+            new Verb.Submit<>(WalletResults.TRANSFER, SUCCESSES, request -> read(request, Optional.empty()));
+    private static final Verb.Submit<Wallets> SUBMIT_DATED = new Verb.Submit<>(
+            WalletResults.TRANSFER, SUCCESSES, request -> read(request, request.find(WalletFields.VALUE_DATE)));
 
     /** A value date changes the books of the past, so it needs the scope {@code operate}. */
-    private static final Access DATING =
-            new Access.Raised(
-                    Endpoint.Scope.WRITE,
-                    Endpoint.Scope.OPERATE,
-                    List.of(
-                            new Access.Condition<>(
-                                    WalletFields.VALUE_DATE,
-                                    day -> true,
-                                    WalletFields.VALUE_DATE.example())));
+    private static final Access DATING = new Access.Raised(
+            Endpoint.Scope.WRITE,
+            Endpoint.Scope.OPERATE,
+            List.of(new Access.Condition<>(WalletFields.VALUE_DATE, day -> true, WalletFields.VALUE_DATE.example())));
 
-    static final List<Endpoint<Wallets>> ALL =
-            List.of(
-                    dated(111, "/v1/wallet/balance-transfer", DATING),
-                    dated(112, "/v1/transfers", DATING),
-                    batch(),
-                    datedBatch(),
-                    WalletEndpoints.get(
-                            120,
-                            "/v1/transfers",
-                            "Finds transfers, captures and legs by account, id or time",
-                            TransferList.FIELDS,
-                            new Verb.Ask<>(HistoryResults.TRANSFERS, TransferList::read)),
-                    WalletEndpoints.get(
-                            114,
-                            "/v1/transfers/{transaction_id}",
-                            "Reads a transfer, a capture or a group",
-                            WantedPayment.FIELDS,
-                            new Verb.Ask<>(
-                                    WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp)),
-                    WalletEndpoints.get(
-                            115,
-                            "/v1/audit/trial-balance",
-                            "Computes the trial balance of every currency, now, at a cut"
-                                    + " or at a time",
-                            List.of(HistoryFields.AT_CUT, HistoryFields.AT_TIME),
-                            new Verb.Scan<>(
-                                    WalletResults.TRIAL_BALANCE,
-                                    request -> new TrialBalance(request.tenant()),
-                                    PastTrialBalance::of)),
-                    WalletEndpoints.get(
-                            116,
-                            "/v1/transfers/{transaction_id}/phases",
-                            "Shows the phases of a transfer",
-                            WantedPayment.FIELDS,
-                            new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
-                    WalletEndpoints.get(
-                            117,
-                            "/v1/audit/in-transit",
-                            "Lists the transfers in transit between partitions",
-                            List.of(),
-                            new Verb.Scan<>(
-                                    WalletResults.IN_TRANSIT,
-                                    request -> new InTransit(request.tenant()))),
-                    new Endpoint<>(
-                            118,
-                            Endpoint.Method.POST,
-                            "/v1/transfers/{transfer_id}/reverse",
-                            Endpoint.Scope.WRITE,
-                            "Reverses a transfer, a capture or a group, in full or in part",
-                            List.of(
-                                    WalletFields.REVERSED,
-                                    WalletFields.FROM,
-                                    WalletFields.PAID,
-                                    WalletFields.PART,
-                                    WalletFields.REVERSAL_ID,
-                                    WalletFields.DESCRIPTION,
-                                    WalletFields.METADATA,
-                                    WalletFields.LEG,
-                                    WalletFields.CAPTURED),
-                            Optional.of(WalletFields.REVERSAL_ID),
-                            new Verb.Prepare<>(
-                                    WalletResults.TRANSFER,
-                                    List.of(Answer.Success.DONE, Answer.Success.PENDING),
-                                    ReversalDraft::read)));
+    static final List<Endpoint<Wallets>> ALL = List.of(
+            dated(111, "/v1/wallet/balance-transfer", DATING),
+            dated(112, "/v1/transfers", DATING),
+            batch(),
+            datedBatch(),
+            WalletEndpoints.get(
+                    120,
+                    "/v1/transfers",
+                    "Finds transfers, captures and legs by account, id or time",
+                    TransferList.FIELDS,
+                    new Verb.Ask<>(HistoryResults.TRANSFERS, TransferList::read)),
+            WalletEndpoints.get(
+                    114,
+                    "/v1/transfers/{transaction_id}",
+                    "Reads a transfer, a capture or a group",
+                    WantedPayment.FIELDS,
+                    new Verb.Ask<>(WalletResults.TRANSFER_FOUND, TransferEndpoints::lookUp)),
+            WalletEndpoints.get(
+                    115,
+                    "/v1/audit/trial-balance",
+                    "Computes the trial balance of every currency, now, at a cut" + " or at a time",
+                    List.of(HistoryFields.AT_CUT, HistoryFields.AT_TIME),
+                    new Verb.Scan<>(
+                            WalletResults.TRIAL_BALANCE,
+                            request -> new TrialBalance(request.tenant()),
+                            PastTrialBalance::of)),
+            WalletEndpoints.get(
+                    116,
+                    "/v1/transfers/{transaction_id}/phases",
+                    "Shows the phases of a transfer",
+                    WantedPayment.FIELDS,
+                    new Verb.Ask<>(WalletResults.PHASES, TransferEndpoints::phases)),
+            WalletEndpoints.get(
+                    117,
+                    "/v1/audit/in-transit",
+                    "Lists the transfers in transit between partitions",
+                    List.of(),
+                    new Verb.Scan<>(WalletResults.IN_TRANSIT, request -> new InTransit(request.tenant()))),
+            new Endpoint<>(
+                    118,
+                    Endpoint.Method.POST,
+                    "/v1/transfers/{transfer_id}/reverse",
+                    Endpoint.Scope.WRITE,
+                    "Reverses a transfer, a capture or a group, in full or in part",
+                    List.of(
+                            WalletFields.REVERSED,
+                            WalletFields.FROM,
+                            WalletFields.PAID,
+                            WalletFields.PART,
+                            WalletFields.REVERSAL_ID,
+                            WalletFields.DESCRIPTION,
+                            WalletFields.METADATA,
+                            WalletFields.LEG,
+                            WalletFields.CAPTURED),
+                    Optional.of(WalletFields.REVERSAL_ID),
+                    new Verb.Prepare<>(
+                            WalletResults.TRANSFER,
+                            List.of(Answer.Success.DONE, Answer.Success.PENDING),
+                            ReversalDraft::read)));
 
     private TransferEndpoints() {}
 
@@ -168,10 +153,7 @@ final class TransferEndpoints {
                 "Submits a batch of transfers with value dates",
                 List.of(),
                 Optional.empty(),
-                new Verb.Batch<>(
-                        "transfers",
-                        dated(112, "/v1/transfers", Endpoint.Scope.OPERATE),
-                        SUBMIT_DATED));
+                new Verb.Batch<>("transfers", dated(112, "/v1/transfers", Endpoint.Scope.OPERATE), SUBMIT_DATED));
     }
 
     private static Endpoint<Wallets> batch() {
@@ -184,10 +166,7 @@ final class TransferEndpoints {
                 List.of(),
                 Optional.empty(),
                 new Verb.Batch<>(
-                        "transfers",
-                        transfer(112, "/v1/transfers"),
-                        SUBMIT,
-                        Optional.of(TransferPacking::new)));
+                        "transfers", transfer(112, "/v1/transfers"), SUBMIT, Optional.of(TransferPacking::new)));
     }
 
     private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {
@@ -201,28 +180,21 @@ final class TransferEndpoints {
         if (valueDate.isPresent() && !written.hasDetails()) {
             return Read.good(AwaitFormat.intent(request));
         }
-        Note note =
-                valueDate.isPresent()
-                        ? written.dated(valueDate)
-                        : written.hasText() ? written : Note.NONE;
+        Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
         String from = request.get(WalletFields.FROM);
         return transfer(request, WalletFields.TRANSACTION_ID, from, request.get(WalletFields.TO))
                 .then(plain -> Read.good(intent(request, plain.with(note))));
     }
 
     private static boolean mayMove(Request request) {
-        List<String> accounts =
-                List.of(request.get(WalletFields.FROM), request.get(WalletFields.TO));
+        List<String> accounts = List.of(request.get(WalletFields.FROM), request.get(WalletFields.TO));
         return request.principal().may(Grant.WALLET, Endpoint.Scope.WRITE, accounts);
     }
 
     /** The transfer that a request with the usual fields asks for. */
     static Read<Transfer> transfer(Request request, Field<String> idField, String from, String to) {
         if (from.equals(to)) {
-            return Read.bad(
-                    Transfer.SAME_ACCOUNT,
-                    WalletFields.TO.name(),
-                    "from_account and to_account are the same");
+            return Read.bad(Transfer.SAME_ACCOUNT, WalletFields.TO.name(), "from_account and to_account are the same");
         }
         Optional<Currency> currency = Catalog.currency(request);
         if (currency.isEmpty()) {
@@ -230,15 +202,8 @@ final class TransferEndpoints {
         }
         CommandId id = CommandId.of(request.get(idField));
         int number = currency.get().number();
-        return Amounts.positive(
-                        WalletFields.AMOUNT.name(),
-                        request.get(WalletFields.AMOUNT),
-                        currency.get())
-                .then(
-                        amount ->
-                                Read.good(
-                                        Transfer.of(
-                                                id, request.tenant(), from, to, amount, number)));
+        return Amounts.positive(WalletFields.AMOUNT.name(), request.get(WalletFields.AMOUNT), currency.get())
+                .then(amount -> Read.good(Transfer.of(id, request.tenant(), from, to, amount, number)));
     }
 
     /** Inside a partition a transfer is done at once, whatever its strategy. */
@@ -252,23 +217,17 @@ final class TransferEndpoints {
                 new Verb.Intent<>(
                         catalog.route(transfer),
                         transfer.note().isEmpty() ? transfer : new NotedTransfer(transfer),
-                        partition ->
-                                isTried
-                                        ? GroupTransfer.single(transfer, partition, isAwaited)
-                                        : new TransferAcross(transfer, partition, isAwaited)));
+                        partition -> isTried
+                                ? GroupTransfer.single(transfer, partition, isAwaited)
+                                : new TransferAcross(transfer, partition, isAwaited)));
     }
 
     private static Read<Verb.Asking<Wallets>> lookUp(Request request) {
-        return Read.good(
-                TransferSearch.of(
-                        request,
-                        new ShowTransfer(),
-                        Optional.of(
-                                found ->
-                                        Answer.done(
-                                                found.document(
-                                                        request.get(WalletFields.FROM_QUERY),
-                                                        request.principal())))));
+        return Read.good(TransferSearch.of(
+                request,
+                new ShowTransfer(),
+                Optional.of(found ->
+                        Answer.done(found.document(request.get(WalletFields.FROM_QUERY), request.principal())))));
     }
 
     private static Read<Verb.Asking<Wallets>> phases(Request request) {

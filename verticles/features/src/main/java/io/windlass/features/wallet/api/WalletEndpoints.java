@@ -10,31 +10,22 @@ import java.util.stream.Stream;
 
 /** The wallet's public interface, in the order it is documented. */
 public final class WalletEndpoints {
-    public static final List<Endpoint<Wallets>> ALL =
-            Stream.of(
-                            AccountEndpoints.ALL,
-                            HistoryEndpoints.ALL,
-                            EventEndpoints.ALL,
-                            TransferEndpoints.ALL,
-                            HoldEndpoints.ALL,
-                            List.of(MetadataEndpoint.ONLY, GroupEndpoint.ONLY),
-                            CurrencyEndpoints.ALL)
-                    .flatMap(List::stream)
-                    .toList();
+    public static final List<Endpoint<Wallets>> ALL = Stream.of(
+                    AccountEndpoints.ALL,
+                    HistoryEndpoints.ALL,
+                    EventEndpoints.ALL,
+                    TransferEndpoints.ALL,
+                    HoldEndpoints.ALL,
+                    List.of(MetadataEndpoint.ONLY, GroupEndpoint.ONLY),
+                    CurrencyEndpoints.ALL)
+            .flatMap(List::stream)
+            .toList();
 
     private WalletEndpoints() {}
 
-    static Endpoint<Wallets> get(
-            int number, String path, String summary, List<Field<?>> fields, Verb<Wallets> verb) {
+    static Endpoint<Wallets> get(int number, String path, String summary, List<Field<?>> fields, Verb<Wallets> verb) {
         return new Endpoint<>(
-                number,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                summary,
-                fields,
-                Optional.empty(),
-                verb);
+                number, Endpoint.Method.GET, path, Endpoint.Scope.READ, summary, fields, Optional.empty(), verb);
     }
 
     static Endpoint<Wallets> operate(
@@ -44,14 +35,6 @@ public final class WalletEndpoints {
             String summary,
             List<Field<?>> fields,
             Verb.Single<Wallets> verb) {
-        return new Endpoint<>(
-                number,
-                method,
-                path,
-                Endpoint.Scope.OPERATE,
-                summary,
-                fields,
-                Optional.empty(),
-                verb);
+        return new Endpoint<>(number, method, path, Endpoint.Scope.OPERATE, summary, fields, Optional.empty(), verb);
     }
 }

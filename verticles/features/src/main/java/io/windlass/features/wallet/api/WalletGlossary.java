@@ -4,9 +4,7 @@ import io.windlass.kernel.field.Glossary;
 
 /** The OpenAPI descriptions of the wallet's request and response fields. */
 public final class WalletGlossary {
-    public static final Glossary GLOSSARY =
-            Glossary.of(
-                    """
+    public static final Glossary GLOSSARY = Glossary.of("""
                     account_id: The id of the account.
                     accounts: How many accounts have this currency.
                     affinity: Must be true to open an account whose id has a colon: ids with the \

@@ -77,11 +77,9 @@ public final class AccountList implements Verb.Gathering<Wallets> {
      * @param next the number of the next account; 0 at the end of the partition
      * @param isFull whether that account is wanted, and has no room on the page
      */
-    private record Part(
-            List<Document> accounts, Map<Integer, Id128> striped, long next, boolean isFull) {}
+    private record Part(List<Document> accounts, Map<Integer, Id128> striped, long next, boolean isFull) {}
 
-    private record Look(int tenant, String prefix, long first, int room)
-            implements RowLookup<Wallets, Part> {
+    private record Look(int tenant, String prefix, long first, int room) implements RowLookup<Wallets, Part> {
         @Override
         public Part read(Wallets state, Moment now) {
             List<Document> accounts = new ArrayList<>();
@@ -110,11 +108,8 @@ public final class AccountList implements Verb.Gathering<Wallets> {
     }
 
     private void keep(Part part) {
-        part.striped.forEach(
-                (index, name) ->
-                        striped.put(
-                                found.size() + index,
-                                new StripedAccount(name, any -> PartitionParts.KEPT)));
+        part.striped.forEach((index, name) ->
+                striped.put(found.size() + index, new StripedAccount(name, any -> PartitionParts.KEPT)));
         found.addAll(part.accounts);
         isFull = part.isFull;
         partition += part.next == 0 ? 1 : 0;
@@ -134,14 +129,10 @@ public final class AccountList implements Verb.Gathering<Wallets> {
         striped.forEach((index, account) -> found.set(index, account.document()));
         List<Document> accounts = List.copyOf(found);
         Optional<String> next =
-                isFull
-                        ? Optional.of(Long.toString((long) partition << NUMBER_BITS | number))
-                        : Optional.empty();
-        return Optional.of(
-                Answer.done(
-                        out -> {
-                            out.list("accounts", accounts);
-                            WalletDocuments.textOrNull(out, "next_cursor", next);
-                        }));
+                isFull ? Optional.of(Long.toString((long) partition << NUMBER_BITS | number)) : Optional.empty();
+        return Optional.of(Answer.done(out -> {
+            out.list("accounts", accounts);
+            WalletDocuments.textOrNull(out, "next_cursor", next);
+        }));
     }
 }

@@ -71,13 +71,7 @@ record AccountStep(
 
     private static AccountStep of(Transferred.Side side) {
         return new AccountStep(
-                side.handle(),
-                side.previous(),
-                side.skips(),
-                side.posted(),
-                UNCHANGED,
-                UNCHANGED,
-                Optional.empty());
+                side.handle(), side.previous(), side.skips(), side.posted(), UNCHANGED, UNCHANGED, Optional.empty());
     }
 
     private static AccountStep of(Posting account) {

@@ -40,12 +40,11 @@ final class AccountTrail {
         this.handle = account.profile().handle();
         long version = account.standing().version();
         Skips skips = account.skips();
-        this.newest =
-                List.of(
-                        new Link(version, account.lastSequence()),
-                        new Link(rounded(version, 1), skips.by64()),
-                        new Link(rounded(version, 2), skips.by4096()),
-                        new Link(rounded(version, 3), skips.by262144()));
+        this.newest = List.of(
+                new Link(version, account.lastSequence()),
+                new Link(rounded(version, 1), skips.by64()),
+                new Link(rounded(version, 2), skips.by4096()),
+                new Link(rounded(version, 3), skips.by262144()));
     }
 
     long handle() {
@@ -110,8 +109,7 @@ final class AccountTrail {
     }
 
     private Stop read(Link link) {
-        LoggedEvents.Logged<Wallets> logged =
-                log.at(link.sequence).orElseThrow(AccountTrail::astray);
+        LoggedEvents.Logged<Wallets> logged = log.at(link.sequence).orElseThrow(AccountTrail::astray);
         AccountStep step = AccountStep.of(logged.event(), handle).orElseThrow(AccountTrail::astray);
         return new Stop(link.version, logged, step);
     }

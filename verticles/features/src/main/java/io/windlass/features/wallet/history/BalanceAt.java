@@ -41,12 +41,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
      * @param earlier its event before {@code stop}
      * @param cut the partition's latest event at that moment
      */
-    public record Found(
-            WalletAccount account,
-            Balances standing,
-            Stop stop,
-            Optional<Stop> earlier,
-            Moment cut) {}
+    public record Found(WalletAccount account, Balances standing, Stop stop, Optional<Stop> earlier, Moment cut) {}
 
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now) {
@@ -56,19 +51,13 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         }
         return then.flatMap(moment -> moment.refusal(accountId, now))
                 .<Finding<Wallets>>map(Finding.Found::new)
-                .orElseGet(
-                        () ->
-                                new Finding.Traced<>(
-                                        log ->
-                                                read(
-                                                        log,
-                                                        account.get(),
-                                                        StandingHistory.of(state))));
+                .orElseGet(() -> new Finding.Traced<>(log -> read(log, account.get(), StandingHistory.of(state))));
     }
 
     private Function<Wallets, Finding<Wallets>> read(
             LoggedEvents<Wallets> log, WalletAccount account, StandingHistory past) {
-        long sequence = then.map(moment -> moment.sequence(log)).orElse(log.newest().sequence());
+        long sequence =
+                then.map(moment -> moment.sequence(log)).orElse(log.newest().sequence());
         AccountTrail trail = new AccountTrail(log, account);
         Optional<Stop> stop = trail.until(sequence);
         if (stop.isEmpty()) {
@@ -78,10 +67,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
         if (standing.isEmpty()) {
             return state -> new Finding.Traced<>(again -> read(again, account, past));
         }
-        Optional<Stop> earlier =
-                stop.get().version() == 1
-                        ? Optional.empty()
-                        : Optional.of(trail.before(stop.get()));
+        Optional<Stop> earlier = stop.get().version() == 1 ? Optional.empty() : Optional.of(trail.before(stop.get()));
         Moment cut = log.moment(sequence);
         Found found = new Found(account, standing.get(), stop.get(), earlier, cut);
         return state -> new Finding.Found<>(Answer.done(shown.of(found, state)));
@@ -90,8 +76,7 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
     /** The answer to a question about the time before an account was opened. */
     static Answer notOpenYet(WalletAccount account) {
         String openedAt = Timestamps.format(account.profile().openedAtNanos());
-        return Answer.rejected(
-                WalletRejection.ACCOUNT_NOT_FOUND, out -> out.text("opened_at", openedAt));
+        return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND, out -> out.text("opened_at", openedAt));
     }
 
     /** Renders past balances in the same format as current ones. */
@@ -115,10 +100,9 @@ public record BalanceAt(int tenant, String accountId, Optional<PastMoment> then,
     public static Document explanation(Found found, Wallets state) {
         Document balance = balance(found, state);
         Currency currency = state.currency(found.account.profile().currency());
-        Document event =
-                StatementRow.of(found.stop, found.earlier)
-                        .whole(state.idOf(found.account.profile()), currency, state)
-                        .document(currency.format(found.standing.posted()));
+        Document event = StatementRow.of(found.stop, found.earlier)
+                .whole(state.idOf(found.account.profile()), currency, state)
+                .document(currency.format(found.standing.posted()));
         return out -> {
             balance.write(out);
             out.object("event", event);

@@ -40,10 +40,7 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
      * @param transit the balances of its accounts with the other partitions
      */
     private record Part(
-            int partition,
-            long sequence,
-            Map<String, StripeSum> balances,
-            Map<Currency, BigInteger> transit) {}
+            int partition, long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
 
     /** {@code cut} is empty for the newest events. */
     public BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) {
@@ -63,8 +60,7 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
         return new Look(tenant, accountIds, cut).into(part -> own.keep(part.partition, part));
     }
 
-    private record Look(int tenant, List<String> accountIds, Optional<PastCut> cut)
-            implements Lookup<Wallets, Part> {
+    private record Look(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Lookup<Wallets, Part> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> own) {
             Map<String, WalletAccount> here = new HashMap<>();
@@ -74,10 +70,7 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
             PastTransit transit = new PastTransit(tenant, state, now);
             if (cut.isEmpty()) {
                 Map<String, StripeSum> balances = new HashMap<>();
-                here.forEach(
-                        (id, account) ->
-                                balances.put(
-                                        id, StripeSum.of(account, account.standing(), now, state)));
+                here.forEach((id, account) -> balances.put(id, StripeSum.of(account, account.standing(), now, state)));
                 return keep(own, now, balances, transit);
             }
             if (here.isEmpty() && !cut.get().covers(now.partition())) {
@@ -86,16 +79,8 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
             return cut.get()
                     .refusal(now)
                     .<Finding<Wallets>>map(Finding.Found::new)
-                    .orElseGet(
-                            () ->
-                                    new Finding.Traced<>(
-                                            log ->
-                                                    readTransit(
-                                                            own,
-                                                            log,
-                                                            cut.get().sequence(log),
-                                                            here,
-                                                            transit)));
+                    .orElseGet(() -> new Finding.Traced<>(
+                            log -> readTransit(own, log, cut.get().sequence(log), here, transit)));
         }
 
         private Function<Wallets, Finding<Wallets>> readTransit(
@@ -108,11 +93,9 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
             return state -> {
                 undo.accept(state);
                 StandingHistory past = StandingHistory.of(state);
-                return new Finding.Traced<>(
-                        again ->
-                                transit.isDone()
-                                        ? read(own, again, sequence, transit, here, past)
-                                        : readTransit(own, again, sequence, here, transit));
+                return new Finding.Traced<>(again -> transit.isDone()
+                        ? read(own, again, sequence, transit, here, past)
+                        : readTransit(own, again, sequence, here, transit));
             };
         }
 
@@ -131,31 +114,22 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
                 if (stop.isPresent()) {
                     Optional<Balances> standing = past.after(stop.get(), trail, log);
                     if (standing.isEmpty()) {
-                        return state ->
-                                new Finding.Traced<>(
-                                        again -> read(own, again, sequence, transit, here, past));
+                        return state -> new Finding.Traced<>(again -> read(own, again, sequence, transit, here, past));
                     }
                     found.put(account, standing.get());
                 }
             }
             return state -> {
                 Map<String, StripeSum> balances = new HashMap<>();
-                found.forEach(
-                        (account, standing) ->
-                                balances.put(
-                                        state.idOf(account.profile()),
-                                        StripeSum.of(account, standing, then, state)));
+                found.forEach((account, standing) ->
+                        balances.put(state.idOf(account.profile()), StripeSum.of(account, standing, then, state)));
                 return keep(own, then, balances, transit);
             };
         }
 
         private Finding<Wallets> keep(
-                Consumer<Part> own,
-                Moment then,
-                Map<String, StripeSum> balances,
-                PastTransit transit) {
-            return Lookup.done(
-                    own, new Part(then.partition(), then.sequence(), balances, transit.sums()));
+                Consumer<Part> own, Moment then, Map<String, StripeSum> balances, PastTransit transit) {
+            return Lookup.done(own, new Part(then.partition(), then.sequence(), balances, transit.sums()));
         }
     }
 
@@ -163,37 +137,30 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
     public Optional<Answer> answer() {
         EventCut reached = EventCut.BEGINNING;
         Map<String, StripeSum> all = new HashMap<>();
-        SortedMap<Currency, BigInteger> transit =
-                new TreeMap<>(Comparator.comparingInt(Currency::number));
+        SortedMap<Currency, BigInteger> transit = new TreeMap<>(Comparator.comparingInt(Currency::number));
         for (Map.Entry<Integer, Part> part : parts.all().entrySet()) {
             reached = reached.with(part.getKey(), part.getValue().sequence);
             part.getValue().balances.forEach((id, sum) -> all.merge(id, sum, StripeSum::plus));
-            part.getValue()
-                    .transit
-                    .forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
+            part.getValue().transit.forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
         }
         List<String> positions = reached.positions();
-        List<Document> inTransit =
-                transit.entrySet().stream()
-                        .filter(sum -> sum.getValue().signum() != 0)
-                        .<Document>map(
-                                sum ->
-                                        out -> {
-                                            out.text("account_id", JournalEntry.TRANSIT);
-                                            out.text("currency", sum.getKey().code());
-                                            out.text("posted", sum.getKey().format(sum.getValue()));
-                                        })
-                        .toList();
+        List<Document> inTransit = transit.entrySet().stream()
+                .filter(sum -> sum.getValue().signum() != 0)
+                .<Document>map(sum -> out -> {
+                    out.text("account_id", JournalEntry.TRANSIT);
+                    out.text("currency", sum.getKey().code());
+                    out.text("posted", sum.getKey().format(sum.getValue()));
+                })
+                .toList();
         List<StripeSum> balances =
                 accountIds.stream().map(all::get).filter(Objects::nonNull).toList();
-        List<String> missing = accountIds.stream().filter(id -> !all.containsKey(id)).toList();
-        return Optional.of(
-                Answer.done(
-                        out -> {
-                            out.texts("cut", positions);
-                            out.list("balances", balances);
-                            out.texts("missing", missing);
-                            out.list("in_transit", inTransit);
-                        }));
+        List<String> missing =
+                accountIds.stream().filter(id -> !all.containsKey(id)).toList();
+        return Optional.of(Answer.done(out -> {
+            out.texts("cut", positions);
+            out.list("balances", balances);
+            out.texts("missing", missing);
+            out.list("in_transit", inTransit);
+        }));
     }
 }

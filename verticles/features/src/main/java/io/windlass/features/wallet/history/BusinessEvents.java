@@ -33,30 +33,25 @@ public final class BusinessEvents {
     static Set<Integer> sources(String name) {
         return switch (name) {
             case EventNames.TRANSFER_SUCCEEDED ->
-                    Stream.concat(
-                                    Movement.POSTING.stream(),
-                                    EventTypes.numbers("GroupEnded").stream())
-                            .collect(Collectors.toSet());
+                Stream.concat(Movement.POSTING.stream(), EventTypes.numbers("GroupEnded").stream())
+                        .collect(Collectors.toSet());
             case EventNames.TRANSFER_REJECTED ->
-                    EventTypes.numbers(
-                            "TransferRefused",
-                            "NotedRefused",
-                            "ReserveRefused",
-                            "TransferEnded",
-                            "GroupRefused",
-                            "GroupEnded",
-                            "HoldGroupRefused",
-                            "HoldGroupEnded",
-                            "CaptureRefused",
-                            "CaptureEnded");
+                EventTypes.numbers(
+                        "TransferRefused",
+                        "NotedRefused",
+                        "ReserveRefused",
+                        "TransferEnded",
+                        "GroupRefused",
+                        "GroupEnded",
+                        "HoldGroupRefused",
+                        "HoldGroupEnded",
+                        "CaptureRefused",
+                        "CaptureEnded");
             case EventNames.HOLD_PLACED ->
-                    EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
-            case EventNames.HOLD_VOIDED ->
-                    EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
+                EventTypes.numbers("HoldPlaced", "HoldAnswered", "HoldGroupMoved", "PartEnded");
+            case EventNames.HOLD_VOIDED -> EventTypes.numbers("HoldVoided", "HoldGroupMoved", "PartEnded");
             case EventNames.HOLD_EXPIRED -> EventTypes.numbers("HoldExpired");
-            default ->
-                    EventTypes.numbers(
-                            "AccountOpened", "AccountFrozen", "AccountUnfrozen", "AccountClosed");
+            default -> EventTypes.numbers("AccountOpened", "AccountFrozen", "AccountUnfrozen", "AccountClosed");
         };
     }
 
@@ -66,12 +61,10 @@ public final class BusinessEvents {
     }
 
     /** Those that concern one account. A movement comes where it is posted to that account. */
-    static List<BusinessEvent> of(
-            Event<Wallets> event, String accountId, Moment moment, Wallets state) {
-        List<Movement> own =
-                Movement.posted(event, state).stream()
-                        .filter(one -> one.change(accountId) != 0)
-                        .toList();
+    static List<BusinessEvent> of(Event<Wallets> event, String accountId, Moment moment, Wallets state) {
+        List<Movement> own = Movement.posted(event, state).stream()
+                .filter(one -> one.change(accountId) != 0)
+                .toList();
         return of(event, own, moment, state).stream()
                 .filter(one -> one.subjects().contains(accountId))
                 .toList();
@@ -89,47 +82,32 @@ public final class BusinessEvents {
                 .filter(hold -> hold.status() == Hold.Status.HELD)
                 .forEach(hold -> all.add(hold(EventNames.HOLD_PLACED, hold)));
         for (Movement moved : movements) {
-            all.add(
-                    transfer(
-                            EventNames.TRANSFER_SUCCEEDED,
-                            moved.transfer(),
-                            state.currency(moved.transfer().currency()),
-                            moved.leg(),
-                            Optional.empty()));
+            all.add(transfer(
+                    EventNames.TRANSFER_SUCCEEDED,
+                    moved.transfer(),
+                    state.currency(moved.transfer().currency()),
+                    moved.leg(),
+                    Optional.empty()));
         }
         holds.stream()
                 .filter(hold -> hold.status() != Hold.Status.HELD)
-                .forEach(
-                        hold ->
-                                all.add(
-                                        hold(
-                                                hold.status() == Hold.Status.VOIDED
-                                                        ? EventNames.HOLD_VOIDED
-                                                        : EventNames.HOLD_EXPIRED,
-                                                hold)));
+                .forEach(hold -> all.add(hold(
+                        hold.status() == Hold.Status.VOIDED ? EventNames.HOLD_VOIDED : EventNames.HOLD_EXPIRED, hold)));
         if (movements.isEmpty()) {
             Transaction.of(event, state, moment)
                     .filter(found -> found.failure().isPresent())
-                    .ifPresent(
-                            refused ->
-                                    all.add(
-                                            transfer(
-                                                    EventNames.TRANSFER_REJECTED,
-                                                    refused.failed().transfer(),
-                                                    refused.failed().money(),
-                                                    refused.failure().get().leg(),
-                                                    refused.failure()
-                                                            .map(no -> no.denial().why()))));
+                    .ifPresent(refused -> all.add(transfer(
+                            EventNames.TRANSFER_REJECTED,
+                            refused.failed().transfer(),
+                            refused.failed().money(),
+                            refused.failure().get().leg(),
+                            refused.failure().map(no -> no.denial().why()))));
         }
         return all;
     }
 
     private static BusinessEvent transfer(
-            String name,
-            Transfer transfer,
-            Currency money,
-            int leg,
-            Optional<WalletRejection> why) {
+            String name, Transfer transfer, Currency money, int leg, Optional<WalletRejection> why) {
         return new BusinessEvent(
                 name,
                 transfer.tenant(),
@@ -161,8 +139,7 @@ public final class BusinessEvents {
         for (LegsApplied.HoldChange change :
                 LegsApplied.of(event).map(LegsApplied::holds).orElse(List.of())) {
             if (change.isNew()) {
-                holds.add(
-                        HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment));
+                holds.add(HoldDocument.of(change.hold().asPlaced(), Hold.Status.HELD, state, moment));
             }
             if (change.status() == Hold.Status.VOIDED) {
                 holds.add(HoldDocument.of(change.hold(), change.status(), state, moment));
@@ -177,8 +154,7 @@ public final class BusinessEvents {
     }
 
     /** The other stripes of an account repeat the events of its home stripe. */
-    private static Optional<BusinessEvent> ofAccount(
-            AccountEvent event, Moment moment, Wallets state) {
+    private static Optional<BusinessEvent> ofAccount(AccountEvent event, Moment moment, Wallets state) {
         if (event instanceof AccountEvent.AccountOpened opened) {
             return account(
                     EventNames.ACCOUNT_OPENED,
@@ -215,29 +191,19 @@ public final class BusinessEvents {
     }
 
     private static Optional<BusinessEvent> account(
-            String name,
-            long handle,
-            AccountState now,
-            Document rest,
-            Moment moment,
-            Wallets state) {
+            String name, long handle, AccountState now, Document rest, Moment moment, Wallets state) {
         AccountProfile profile = state.account(handle).profile();
         if (state.stripes().isAway(profile.name(), moment)) {
             return Optional.empty();
         }
         String accountId = state.idOf(profile);
         Currency money = state.currency(profile.currency());
-        return Optional.of(
-                new BusinessEvent(
-                        name,
-                        profile.tenant(),
-                        List.of(accountId),
-                        out -> {
-                            out.text("account_id", accountId);
-                            out.text("currency", money.code());
-                            out.text("kind", profile.kind().word());
-                            out.text("state", now.name());
-                            rest.write(out);
-                        }));
+        return Optional.of(new BusinessEvent(name, profile.tenant(), List.of(accountId), out -> {
+            out.text("account_id", accountId);
+            out.text("currency", money.code());
+            out.text("kind", profile.kind().word());
+            out.text("state", now.name());
+            rest.write(out);
+        }));
     }
 }

@@ -32,8 +32,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     private static final String PLACES = PLACE + "(," + PLACE + ")*";
 
     /** A cut that may lie inside events. */
-    public static final FieldType<String> INSIDE =
-            new CutText(cutsOrPlaces("^%s$"), PARTITIONS_MAX * 33);
+    public static final FieldType<String> INSIDE = new CutText(cutsOrPlaces("^%s$"), PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44}. */
     public static final FieldType<String> TEXT = new CutText("^" + CUT + "$", PARTITIONS_MAX * 29);
@@ -41,8 +40,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     /** Stands for the newest event of each partition. */
     public static final String NOW = "now";
 
-    static final FieldType<String> TEXT_OR_NOW =
-            new CutText(cutsOrPlaces("^(" + NOW + "|%s)$"), PARTITIONS_MAX * 33);
+    static final FieldType<String> TEXT_OR_NOW = new CutText(cutsOrPlaces("^(" + NOW + "|%s)$"), PARTITIONS_MAX * 33);
 
     /** Text such as {@code 1:5,2:44-1:9,2:50}: two cuts. */
     public static final FieldType<String> BETWEEN =
@@ -54,8 +52,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     /**
      * Matches possessively, since Java takes stack for each turn of a group; OpenAPI cannot say so.
      */
-    private record CutText(FieldType<String> described, FieldType<String> matched)
-            implements FieldType<String> {
+    private record CutText(FieldType<String> described, FieldType<String> matched) implements FieldType<String> {
         CutText(String pattern, int charsMax) {
             this(
                     FieldTypes.text(pattern, charsMax, INVALID_FIELD),
@@ -74,8 +71,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
     }
 
     private static final class Positions implements FieldType<List<String>> {
-        private final FieldType<List<String>> list =
-                FieldTypes.list(FieldTypes.name(INVALID_FIELD), PARTITIONS_MAX);
+        private final FieldType<List<String>> list = FieldTypes.list(FieldTypes.name(INVALID_FIELD), PARTITIONS_MAX);
 
         @Override
         public Read<List<String>> read(String name, Object raw) {
@@ -93,8 +89,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
         if (positions.isEmpty()) {
             return Read.good(Optional.empty());
         }
-        return TEXT.read(field, String.join(",", positions))
-                .then(text -> Read.good(Optional.of(of(text))));
+        return TEXT.read(field, String.join(",", positions)).then(text -> Read.good(Optional.of(of(text))));
     }
 
     /** Parses text that {@link #TEXT} has validated. */
@@ -117,9 +112,7 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
             long sequence = Math.max(0, Long.parseLong(numbers[1]) - (numbers.length > 2 ? 1 : 0));
             if (sequence >= sequences.getOrDefault(partition, 0L)) {
                 sequences.put(partition, sequence);
-                rows.compute(
-                        partition,
-                        (any, before) -> numbers.length > 2 ? Integer.valueOf(numbers[2]) : null);
+                rows.compute(partition, (any, before) -> numbers.length > 2 ? Integer.valueOf(numbers[2]) : null);
             }
         }
         return new EventCut(sequences, rows);
@@ -169,8 +162,6 @@ public record EventCut(SortedMap<Integer, Long> sequences, Map<Integer, Integer>
         int count = rows(entry.getKey());
         return entry.getKey()
                 + ":"
-                + (count == 0
-                        ? Long.toString(entry.getValue())
-                        : (entry.getValue() + 1) + "." + count);
+                + (count == 0 ? Long.toString(entry.getValue()) : (entry.getValue() + 1) + "." + count);
     }
 }

@@ -34,25 +34,22 @@ public record EventData(Optional<Integer> tenant, Document data) {
     static Optional<EventData> of(Event<Wallets> event, Moment moment, Wallets state) {
         if (event instanceof TransferEvent transfer) {
             Transfer first = transfer.transfer(state);
-            Document document =
-                    transfer.isGroup()
-                            ? group(Transaction.of(event, state, moment).orElseThrow())
-                            : transfer.document(state, moment);
+            Document document = transfer.isGroup()
+                    ? group(Transaction.of(event, state, moment).orElseThrow())
+                    : transfer.document(state, moment);
             return of(event, first.tenant(), state, withHolds(document, event, moment, state));
         }
         if (event instanceof PostingEvent posted) {
-            Document document =
-                    event instanceof HoldEvent hold ? hold.document(state, moment) : out -> {};
+            Document document = event instanceof HoldEvent hold ? hold.document(state, moment) : out -> {};
             Optional<CommandId> id = TransactionIds.of(event);
-            Document shown =
-                    withHolds(
-                            out -> {
-                                document.write(out);
-                                id.ifPresent(one -> out.text("transaction_id", one.words()));
-                            },
-                            event,
-                            moment,
-                            state);
+            Document shown = withHolds(
+                    out -> {
+                        document.write(out);
+                        id.ifPresent(one -> out.text("transaction_id", one.words()));
+                    },
+                    event,
+                    moment,
+                    state);
             return posted.postings().stream()
                     .findFirst()
                     .map(posting -> state.account(posting.handle()).profile().tenant())
@@ -67,14 +64,10 @@ public record EventData(Optional<Integer> tenant, Document data) {
         }
         if (event instanceof AccountEvent.Changed changed) {
             Document account = answer(event, moment, state);
-            return of(
-                    event,
-                    changed.change().tenant(),
-                    state,
-                    out -> {
-                        account.write(out);
-                        BusinessEvents.reason(event).write(out);
-                    });
+            return of(event, changed.change().tenant(), state, out -> {
+                account.write(out);
+                BusinessEvents.reason(event).write(out);
+            });
         }
         if (event instanceof AccountEvent.AccountOpened opened) {
             return of(event, opened.opening().tenant(), state, answer(event, moment, state));
@@ -127,16 +120,14 @@ public record EventData(Optional<Integer> tenant, Document data) {
     }
 
     /** Appends the holds that the legs of a group have placed, captured or voided, if any. */
-    private static Document withHolds(
-            Document document, Event<Wallets> event, Moment moment, Wallets state) {
+    private static Document withHolds(Document document, Event<Wallets> event, Moment moment, Wallets state) {
         Optional<LegsApplied> applied = LegsApplied.of(event);
         if (applied.isEmpty() || applied.get().holds().isEmpty()) {
             return document;
         }
-        List<HoldDocument> holds =
-                applied.get().holds().stream()
-                        .map(one -> HoldDocument.of(one.hold(), one.status(), state, moment))
-                        .toList();
+        List<HoldDocument> holds = applied.get().holds().stream()
+                .map(one -> HoldDocument.of(one.hold(), one.status(), state, moment))
+                .toList();
         return out -> {
             document.write(out);
             out.list("holds", holds);
@@ -148,15 +139,14 @@ public record EventData(Optional<Integer> tenant, Document data) {
     }
 
     /** Appends the posted balances of the affected accounts to {@code document}. */
-    private static Optional<EventData> of(
-            Event<Wallets> event, int tenant, Wallets state, Document document) {
-        List<Document> balances =
-                AccountStep.all(event).stream().map(step -> balance(step, state)).toList();
-        Document data =
-                out -> {
-                    document.write(out);
-                    out.list("balances", balances);
-                };
+    private static Optional<EventData> of(Event<Wallets> event, int tenant, Wallets state, Document document) {
+        List<Document> balances = AccountStep.all(event).stream()
+                .map(step -> balance(step, state))
+                .toList();
+        Document data = out -> {
+            document.write(out);
+            out.list("balances", balances);
+        };
         return Optional.of(new EventData(Optional.of(tenant), data));
     }
 

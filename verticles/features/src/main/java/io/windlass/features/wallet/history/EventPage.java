@@ -89,8 +89,7 @@ public final class EventPage implements Verb.Gathering<Wallets> {
     @Override
     public BoundLookup<Wallets> question(int index) {
         PartitionParts.Place<Part> own = parts.place();
-        return new EventScan(tenant, place, limit, form)
-                .into(part -> own.keep(part.partition(), part));
+        return new EventScan(tenant, place, limit, form).into(part -> own.keep(part.partition(), part));
     }
 
     @Override
@@ -99,11 +98,10 @@ public final class EventPage implements Verb.Gathering<Wallets> {
         int room = limit - page.size();
         EventCut cut = place.after().orElse(EventCut.BEGINNING);
         for (Placed placed : all.subList(0, Math.min(room, all.size()))) {
-            cut =
-                    cut.with(
-                            placed.moment().partition(),
-                            placed.moment().sequence() - Math.min(1, placed.count()),
-                            placed.count());
+            cut = cut.with(
+                    placed.moment().partition(),
+                    placed.moment().sequence() - Math.min(1, placed.count()),
+                    placed.count());
             page.add(placed.row().shown(cut));
         }
         EventCut end = EventCut.BEGINNING;
@@ -121,26 +119,22 @@ public final class EventPage implements Verb.Gathering<Wallets> {
     }
 
     private static boolean hasMore(EventCut cut, EventCut end) {
-        return end.sequences().keySet().stream()
-                .anyMatch(part -> cut.sequence(part) < end.sequence(part));
+        return end.sequences().keySet().stream().anyMatch(part -> cut.sequence(part) < end.sequence(part));
     }
 
     /** Merges the rows by time, keeping each partition's log order. */
     private List<Placed> inOrder() {
         return parts.all().values().stream()
                 .flatMap(part -> part.rows().stream())
-                .sorted(
-                        Comparator.comparingLong((Placed row) -> row.moment().timeNanos())
-                                .thenComparingInt(row -> row.moment().partition())
-                                .thenComparingLong(row -> row.moment().sequence()))
+                .sorted(Comparator.comparingLong((Placed row) -> row.moment().timeNanos())
+                        .thenComparingInt(row -> row.moment().partition())
+                        .thenComparingLong(row -> row.moment().sequence()))
                 .toList();
     }
 
     private Document document(List<Document> rows, EventCut cut, EventCut end) {
         Optional<String> next =
-                hasMore(cut, end)
-                        ? Optional.of(new EventCursor(cut, Optional.of(end)).text())
-                        : Optional.empty();
+                hasMore(cut, end) ? Optional.of(new EventCursor(cut, Optional.of(end)).text()) : Optional.empty();
         return out -> {
             out.list(form.list(), rows);
             out.text("cut", cut.text());

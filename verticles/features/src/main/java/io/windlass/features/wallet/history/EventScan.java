@@ -42,19 +42,13 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
         long end = place.end().map(cut -> cut.sequence(partition)).orElse(now.sequence());
         long newest = Math.max(after + Math.min(1, seenRows(partition)), end);
         if (newest > now.sequence()) {
-            return new Finding.Found<>(
-                    new Malformed(
-                            Malformed.UNKNOWN_POSITION,
-                            HistoryFields.FROM_CUT.name(),
-                            "there is no event at "
-                                    + now.position(newest)
-                                    + " yet: the newest is "
-                                    + now.position()));
+            return new Finding.Found<>(new Malformed(
+                    Malformed.UNKNOWN_POSITION,
+                    HistoryFields.FROM_CUT.name(),
+                    "there is no event at " + now.position(newest) + " yet: the newest is " + now.position()));
         }
         Optional<WalletAccount> account =
-                form.accountId()
-                        .flatMap(id -> state.find(tenant, id))
-                        .filter(found -> found.lastSequence() > after);
+                form.accountId().flatMap(id -> state.find(tenant, id)).filter(found -> found.lastSequence() > after);
         if (after >= end || (form.accountId().isPresent() && account.isEmpty())) {
             return Lookup.done(own, new Part(partition, List.of(), Math.max(after, end) + 1, end));
         }
@@ -66,33 +60,22 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
     }
 
     /** Adds events from {@code first} on to {@code found}; returns the next sequence to read. */
-    private long scan(
-            LoggedEvents<Wallets> log,
-            long first,
-            long end,
-            List<LoggedEvents.Logged<Wallets>> found) {
+    private long scan(LoggedEvents<Wallets> log, long first, long end, List<LoggedEvents.Logged<Wallets>> found) {
         IntPredicate isSkipped = form.skipped();
         long next = first;
         while (next <= end && found.size() < limit && next - first < SKIPPED_MAX) {
-            next =
-                    log.readOn(
-                            next,
-                            limit - found.size(),
-                            isSkipped,
-                            logged -> {
-                                if (form.search().mayMatch(logged.event())) {
-                                    found.add(logged);
-                                }
-                            });
+            next = log.readOn(next, limit - found.size(), isSkipped, logged -> {
+                if (form.search().mayMatch(logged.event())) {
+                    found.add(logged);
+                }
+            });
         }
         return Math.min(next, end + 1);
     }
 
     /** Like {@link #scan}, along the links of one account, so that other events cost nothing. */
-    private long follow(
-            AccountTrail trail, long after, long end, List<LoggedEvents.Logged<Wallets>> found) {
-        Optional<AccountTrail.Stop> newest =
-                trail.until(end).filter(stop -> stop.sequence() > after);
+    private long follow(AccountTrail trail, long after, long end, List<LoggedEvents.Logged<Wallets>> found) {
+        Optional<AccountTrail.Stop> newest = trail.until(end).filter(stop -> stop.sequence() > after);
         if (newest.isEmpty()) {
             return end + 1;
         }
@@ -109,10 +92,7 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
 
     /** Adds a page of events back from {@code last}; false if it does not reach {@code after}. */
     private boolean collect(
-            AccountTrail trail,
-            AccountTrail.Stop last,
-            long after,
-            List<LoggedEvents.Logged<Wallets>> found) {
+            AccountTrail trail, AccountTrail.Stop last, long after, List<LoggedEvents.Logged<Wallets>> found) {
         IntPredicate isSkipped = form.skipped();
         AccountTrail.Stop stop = last;
         for (int count = 0; count < limit; count++) {
@@ -128,26 +108,15 @@ record EventScan(int tenant, EventCursor place, int limit, EventPage.Form form)
     }
 
     private Function<Wallets, Finding<Wallets>> read(
-            Consumer<Part> own,
-            LoggedEvents<Wallets> log,
-            Optional<WalletAccount> account,
-            long after,
-            long end) {
+            Consumer<Part> own, LoggedEvents<Wallets> log, Optional<WalletAccount> account, long after, long end) {
         List<LoggedEvents.Logged<Wallets>> found = new ArrayList<>();
         EventPage.Search search = form.search();
-        long first =
-                search.fromNanos() == 0
-                        ? after
-                        : Math.max(after, log.until(search.fromNanos() - 1));
-        long last =
-                search.toNanos() == Long.MAX_VALUE
-                        ? end
-                        : Math.min(end, log.until(search.toNanos() - 1));
-        long next =
-                first >= last
-                        ? last + 1
-                        : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
-                                .orElseGet(() -> scan(log, first + 1, last, found));
+        long first = search.fromNanos() == 0 ? after : Math.max(after, log.until(search.fromNanos() - 1));
+        long last = search.toNanos() == Long.MAX_VALUE ? end : Math.min(end, log.until(search.toNanos() - 1));
+        long next = first >= last
+                ? last + 1
+                : account.map(one -> follow(new AccountTrail(log, one), first, last, found))
+                        .orElseGet(() -> scan(log, first + 1, last, found));
         int partition = log.newest().partition();
         return state -> {
             List<Placed> rows = new ArrayList<>();

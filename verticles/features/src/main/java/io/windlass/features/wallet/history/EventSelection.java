@@ -22,21 +22,17 @@ import java.util.stream.Collectors;
 public record EventSelection(Set<Integer> logged, Set<String> business) {
     /** Without {@code types} a client gets the logged events, so that no movement comes twice. */
     public static final EventSelection LOGGED =
-            new EventSelection(
-                    EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()),
-                    Set.of());
+            new EventSelection(EventTypes.ALL.stream().map(MessageType::number).collect(Collectors.toSet()), Set.of());
 
     /** All business events; each tells of two accounts at most, and of no balance. */
-    public static final EventSelection BUSINESS =
-            new EventSelection(Set.of(), Set.copyOf(EventNames.ALL));
+    public static final EventSelection BUSINESS = new EventSelection(Set.of(), Set.copyOf(EventNames.ALL));
 
     /** The form of {@code /v1/events}, for the events of all accounts or of one. */
     public EventPage.Form form(Optional<String> accountId) {
         return new Events(this, accountId);
     }
 
-    private record Events(EventSelection wanted, Optional<String> account)
-            implements EventPage.Form {
+    private record Events(EventSelection wanted, Optional<String> account) implements EventPage.Form {
         @Override
         public String list() {
             return "events";
@@ -74,15 +70,11 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
     /** Whether all wanted events of an account change it, so that its links lead to them. */
     boolean isOnTrail() {
         return business.stream()
-                .allMatch(
-                        name ->
-                                name.equals(EventNames.TRANSFER_SUCCEEDED)
-                                        || name.startsWith("account."));
+                .allMatch(name -> name.equals(EventNames.TRANSFER_SUCCEEDED) || name.startsWith("account."));
     }
 
     /** The wanted business events of a logged one. */
-    List<BusinessEvent> business(
-            LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
+    List<BusinessEvent> business(LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
         if (business.isEmpty()) {
             return List.of();
         }
@@ -94,36 +86,19 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
                 .toList();
     }
 
-    private List<EventRow> rows(
-            LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
+    private List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Optional<String> accountId, Wallets state) {
         List<EventRow> rows = new ArrayList<>();
         if (logged.contains(event.event().type())
                 && (accountId.isEmpty()
                         || isOnTrail()
                         || AccountStep.all(event.event()).stream()
-                                .anyMatch(
-                                        step ->
-                                                state.idOf(step.handle())
-                                                        .equals(accountId.get())))) {
+                                .anyMatch(step -> state.idOf(step.handle()).equals(accountId.get())))) {
             EventData.of(event.event(), event.moment(), state)
-                    .ifPresent(
-                            told ->
-                                    rows.add(
-                                            EventRow.of(
-                                                    event.name(),
-                                                    told.tenant(),
-                                                    event.moment(),
-                                                    told.data())));
+                    .ifPresent(told -> rows.add(EventRow.of(event.name(), told.tenant(), event.moment(), told.data())));
         }
         business(event, accountId, state)
-                .forEach(
-                        one ->
-                                rows.add(
-                                        EventRow.of(
-                                                one.name(),
-                                                Optional.of(one.tenant()),
-                                                event.moment(),
-                                                one.data())));
+                .forEach(one ->
+                        rows.add(EventRow.of(one.name(), Optional.of(one.tenant()), event.moment(), one.data())));
         return rows;
     }
 }

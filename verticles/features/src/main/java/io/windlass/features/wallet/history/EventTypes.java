@@ -44,33 +44,32 @@ import java.util.stream.Collectors;
 /** The types of the wallet's events, as clients name them. */
 public final class EventTypes {
     /** Every event of the wallet. */
-    public static final List<MessageType<Event<Wallets>>> ALL =
-            MessageTypes.of(
-                    AccountEvent.class,
-                    StripingEvent.class,
-                    Transferred.class,
-                    TransferRefused.class,
-                    TransferNoted.class,
-                    NotedRefused.class,
-                    TransferReserved.class,
-                    ReserveRefused.class,
-                    TransferEnded.class,
-                    GroupEvent.class,
-                    HoldGroupEvent.class,
-                    CurrencyEvent.class,
-                    CreditDecided.class,
-                    TransferOrdered.class,
-                    AccountOrdered.class,
-                    HoldEvent.class,
-                    GroupHeard.class,
-                    BranchTried.class,
-                    BranchEnded.class,
-                    BranchPaid.class,
-                    PartTried.class,
-                    PartEnded.class,
-                    PartHeard.class,
-                    CaptureEvent.class,
-                    IdsClaimed.class);
+    public static final List<MessageType<Event<Wallets>>> ALL = MessageTypes.of(
+            AccountEvent.class,
+            StripingEvent.class,
+            Transferred.class,
+            TransferRefused.class,
+            TransferNoted.class,
+            NotedRefused.class,
+            TransferReserved.class,
+            ReserveRefused.class,
+            TransferEnded.class,
+            GroupEvent.class,
+            HoldGroupEvent.class,
+            CurrencyEvent.class,
+            CreditDecided.class,
+            TransferOrdered.class,
+            AccountOrdered.class,
+            HoldEvent.class,
+            GroupHeard.class,
+            BranchTried.class,
+            BranchEnded.class,
+            BranchPaid.class,
+            PartTried.class,
+            PartEnded.class,
+            PartHeard.class,
+            CaptureEvent.class,
+            IdsClaimed.class);
 
     /** Parses comma-separated names of logged and of business events. */
     static final FieldType<EventSelection> NAMES = new Names();
@@ -80,11 +79,10 @@ public final class EventTypes {
     /** The numbers of some types. */
     static Set<Integer> numbers(String... names) {
         List<String> wanted = List.of(names);
-        Set<Integer> numbers =
-                ALL.stream()
-                        .filter(type -> wanted.contains(type.name()))
-                        .map(MessageType::number)
-                        .collect(Collectors.toSet());
+        Set<Integer> numbers = ALL.stream()
+                .filter(type -> wanted.contains(type.name()))
+                .map(MessageType::number)
+                .collect(Collectors.toSet());
         Invariant.hold(numbers.size() == names.length, "an event type has another name");
         return numbers;
     }
@@ -103,17 +101,9 @@ public final class EventTypes {
             Set<Integer> logged = new HashSet<>();
             Set<String> business = new HashSet<>();
             for (String one : String.valueOf(raw).split(",", -1)) {
-                List<String> matches =
-                        EventNames.ALL.stream()
-                                .filter(
-                                        known ->
-                                                known.equals(one)
-                                                        || one.equals(
-                                                                known.substring(
-                                                                                0,
-                                                                                known.indexOf('.'))
-                                                                        + ".*"))
-                                .toList();
+                List<String> matches = EventNames.ALL.stream()
+                        .filter(known -> known.equals(one) || one.equals(known.substring(0, known.indexOf('.')) + ".*"))
+                        .toList();
                 if (numbers.containsKey(one)) {
                     logged.add(numbers.get(one));
                 } else if (!matches.isEmpty()) {

@@ -46,29 +46,25 @@ public final class HoldList implements Verb.Gathering<Wallets> {
         this.limit = HistoryFields.limit(request);
         long first = account.map(Hold.Id::first).orElse(0L);
         this.last = account.isPresent() ? first | ID_BITS : Long.MAX_VALUE;
-        this.next =
-                Math.max(
-                        first,
-                        request.find(HistoryFields.HOLDS_CURSOR)
-                                .map(text -> Long.parseLong(text, 16))
-                                .orElse(0L));
+        this.next = Math.max(
+                first,
+                request.find(HistoryFields.HOLDS_CURSOR)
+                        .map(text -> Long.parseLong(text, 16))
+                        .orElse(0L));
         this.reached = last;
     }
 
     @Override
     public BoundLookup<Wallets> question(int index) {
-        return new Look(tenant, account, next, last)
-                .into(
-                        part -> {
-                            reached = Math.min(reached, part.reached);
-                            found.addAll(part.holds);
-                        });
+        return new Look(tenant, account, next, last).into(part -> {
+            reached = Math.min(reached, part.reached);
+            found.addAll(part.holds);
+        });
     }
 
     private record Part(List<HoldDocument> holds, long reached) {}
 
-    private record Look(int tenant, Optional<Id128> account, long next, long last)
-            implements RowLookup<Wallets, Part> {
+    private record Look(int tenant, Optional<Id128> account, long next, long last) implements RowLookup<Wallets, Part> {
         @Override
         public Part read(Wallets state, Moment now) {
             List<Hold> open = Holds.of(state).between(next, last, LOOKED_AT);
@@ -104,13 +100,10 @@ public final class HoldList implements Verb.Gathering<Wallets> {
             return Optional.empty();
         }
         List<HoldDocument> holds = List.copyOf(found);
-        Optional<String> cursor =
-                reached < last ? Optional.of(Long.toHexString(reached + 1)) : Optional.empty();
-        return Optional.of(
-                Answer.done(
-                        out -> {
-                            out.list("holds", holds);
-                            WalletDocuments.textOrNull(out, "next_cursor", cursor);
-                        }));
+        Optional<String> cursor = reached < last ? Optional.of(Long.toHexString(reached + 1)) : Optional.empty();
+        return Optional.of(Answer.done(out -> {
+            out.list("holds", holds);
+            WalletDocuments.textOrNull(out, "next_cursor", cursor);
+        }));
     }
 }

@@ -50,13 +50,7 @@ final class IdMatches<T> {
 
     IdMatches(WantedPayment wanted, TransferSearch.Reader<T> single, boolean readsLegs) {
         this.sought =
-                new Sought<>(
-                        wanted.payer(),
-                        wanted.isStriped(),
-                        wanted.id().value(),
-                        wanted.to(),
-                        single,
-                        readsLegs);
+                new Sought<>(wanted.payer(), wanted.isStriped(), wanted.id().value(), wanted.to(), single, readsLegs);
     }
 
     BoundLookup<Wallets> byId(Id128 scope, int index) {
@@ -110,16 +104,13 @@ final class IdMatches<T> {
 
         Optional<Match<T>> match(Event<Wallets> event, Wallets state, Moment moment) {
             if (event instanceof TransferEvent transfer && (!transfer.isGroup() || !readsLegs)) {
-                boolean isWanted =
-                        transfer.isGroup()
-                                || to.map(transfer.transfer(state).to().text()::equals)
-                                        .orElse(true);
+                boolean isWanted = transfer.isGroup()
+                        || to.map(transfer.transfer(state).to().text()::equals).orElse(true);
                 return isWanted
-                        ? Optional.of(
-                                new Match<>(
-                                        transfer.hasMoved(),
-                                        Optional.of(single.read(transfer, state, moment)),
-                                        Optional.empty()))
+                        ? Optional.of(new Match<>(
+                                transfer.hasMoved(),
+                                Optional.of(single.read(transfer, state, moment)),
+                                Optional.empty()))
                         : Optional.empty();
             }
             if (!readsLegs) {
@@ -128,12 +119,7 @@ final class IdMatches<T> {
             // The id of a hold leads to the group that has placed it, which has another id.
             return Transaction.of(event, state, moment)
                     .filter(found -> found.head().transfer().id().value().equals(id))
-                    .map(
-                            found ->
-                                    new Match<>(
-                                            found.hasMoved(),
-                                            Optional.empty(),
-                                            Optional.of(found)));
+                    .map(found -> new Match<>(found.hasMoved(), Optional.empty(), Optional.of(found)));
         }
     }
 
@@ -149,8 +135,7 @@ final class IdMatches<T> {
 
         @Override
         public void need(Wallets committed) {
-            Stream.of(scope, captures(), ambiguous())
-                    .forEach(one -> committed.needId(one, sought.id));
+            Stream.of(scope, captures(), ambiguous()).forEach(one -> committed.needId(one, sought.id));
         }
 
         @Override
@@ -162,37 +147,24 @@ final class IdMatches<T> {
             long sequence = committed.sequenceOf(scope, id);
             long capture = scope.equals(sought.payer) ? committed.sequenceOf(captures(), id) : 0;
             boolean isAmbiguous = capture != 0 && committed.sequenceOf(ambiguous(), id) != 0;
-            BiFunction<Optional<Match<T>>, Optional<IdClaim>, Finding<Wallets>> rest =
-                    (match, claim) ->
-                            capture == 0
-                                    ? Lookup.done(
-                                            found,
-                                            new Part<>(
-                                                    now.partition(),
-                                                    match,
-                                                    claim,
-                                                    Optional.empty(),
-                                                    false))
-                                    : new Finding.Logged<>(
-                                            capture,
-                                            (state, event, moment) ->
-                                                    Lookup.done(
-                                                            found,
-                                                            new Part<>(
-                                                                    now.partition(),
-                                                                    match,
-                                                                    claim,
-                                                                    IdsClaimed.find(
-                                                                            event, captures(), id),
-                                                                    isAmbiguous)));
+            BiFunction<Optional<Match<T>>, Optional<IdClaim>, Finding<Wallets>> rest = (match, claim) -> capture == 0
+                    ? Lookup.done(found, new Part<>(now.partition(), match, claim, Optional.empty(), false))
+                    : new Finding.Logged<>(
+                            capture,
+                            (state, event, moment) -> Lookup.done(
+                                    found,
+                                    new Part<>(
+                                            now.partition(),
+                                            match,
+                                            claim,
+                                            IdsClaimed.find(event, captures(), id),
+                                            isAmbiguous)));
             return sequence == 0
                     ? rest.apply(Optional.empty(), Optional.empty())
                     : new Finding.Logged<>(
                             sequence,
                             (state, event, moment) ->
-                                    rest.apply(
-                                            sought.match(event, state, moment),
-                                            IdsClaimed.find(event, scope, id)));
+                                    rest.apply(sought.match(event, state, moment), IdsClaimed.find(event, scope, id)));
         }
     }
 
@@ -209,15 +181,14 @@ final class IdMatches<T> {
                     ? Lookup.done()
                     : new Finding.Logged<>(
                             sequence,
-                            (state, event, moment) ->
-                                    Lookup.done(
-                                            found,
-                                            new Part<>(
-                                                    now.partition(),
-                                                    sought.match(event, state, moment),
-                                                    Optional.empty(),
-                                                    Optional.empty(),
-                                                    false)));
+                            (state, event, moment) -> Lookup.done(
+                                    found,
+                                    new Part<>(
+                                            now.partition(),
+                                            sought.match(event, state, moment),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            false)));
         }
     }
 }

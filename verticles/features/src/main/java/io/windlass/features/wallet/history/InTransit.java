@@ -36,8 +36,7 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
     record Part(long count, List<Row> oldest) {}
 
     /** An open transfer; its id counts for the account {@code coordinator}. */
-    record Row(Transfer transfer, String coordinator, Currency money, int partition, Moment begun)
-            implements Document {
+    record Row(Transfer transfer, String coordinator, Currency money, int partition, Moment begun) implements Document {
         @Override
         public void write(DocumentWriter out) {
             out.text("transaction_id", transfer.id().words());
@@ -56,25 +55,18 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
         Map<Integer, Currency> currencies = new HashMap<>();
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
         List<Row> rows = new ArrayList<>();
-        cut.forEach(
-                OpenTransfer.ROWS,
-                open -> {
-                    Transfer transfer = Transfer.read(new Source(cut.bytes(open.reference())));
-                    if (transfer.tenant() == tenant) {
-                        rows.add(
-                                new Row(
-                                        transfer,
-                                        transfer.from().text(),
-                                        currencies.get(transfer.currency()),
-                                        open.partition(),
-                                        new Moment(
-                                                moment.partition(),
-                                                open.sequence(),
-                                                open.timeNanos())));
-                    }
-                });
-        OpenGroup.ROWS.forEach(
-                cut, open -> rows.addAll(rows(open, currencies, moment.partition())));
+        cut.forEach(OpenTransfer.ROWS, open -> {
+            Transfer transfer = Transfer.read(new Source(cut.bytes(open.reference())));
+            if (transfer.tenant() == tenant) {
+                rows.add(new Row(
+                        transfer,
+                        transfer.from().text(),
+                        currencies.get(transfer.currency()),
+                        open.partition(),
+                        new Moment(moment.partition(), open.sequence(), open.timeNanos())));
+            }
+        });
+        OpenGroup.ROWS.forEach(cut, open -> rows.addAll(rows(open, currencies, moment.partition())));
         OpenHoldGroup.ROWS.forEach(cut, open -> rows.addAll(rows(open, currencies)));
         TriedHold.ROWS.forEach(
                 cut, hold -> row(hold, currencies, moment.partition()).ifPresent(rows::add));
@@ -86,13 +78,12 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
         Transfer order = hold.cause().hold().order();
         Moment begun = new Moment(partition, hold.begunAt(), hold.timeNanos());
         return order.tenant() == tenant
-                ? Optional.of(
-                        new Row(
-                                order,
-                                order.from().text(),
-                                currencies.get(order.currency()),
-                                hold.cause().partition(),
-                                begun))
+                ? Optional.of(new Row(
+                        order,
+                        order.from().text(),
+                        currencies.get(order.currency()),
+                        hold.cause().partition(),
+                        begun))
                 : Optional.empty();
     }
 
@@ -101,14 +92,12 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
         Moment begun = open.steps().get(0).moment();
         return open.group().legs().stream()
                 .filter(leg -> leg.transfer().tenant() == tenant && !leg.isHere())
-                .map(
-                        leg ->
-                                new Row(
-                                        leg.transfer(),
-                                        open.group().first().from().text(),
-                                        currencies.get(leg.transfer().currency()),
-                                        leg.to() == Leg.HERE ? coordinator : leg.to(),
-                                        begun))
+                .map(leg -> new Row(
+                        leg.transfer(),
+                        open.group().first().from().text(),
+                        currencies.get(leg.transfer().currency()),
+                        leg.to() == Leg.HERE ? coordinator : leg.to(),
+                        begun))
                 .toList();
     }
 
@@ -124,13 +113,12 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
             boolean isKnown = leg.amount() > 0 && !leg.to().account().isEmpty();
             if (leg.index() == 0 || (isOutside && isKnown)) {
                 Transfer shown = leg.index() == 0 ? open.first() : leg.transfer(group.id(), tenant);
-                rows.add(
-                        new Row(
-                                shown,
-                                open.first().from().text(),
-                                currencies.get(shown.currency()),
-                                leg.to().partition(),
-                                open.begun()));
+                rows.add(new Row(
+                        shown,
+                        open.first().from().text(),
+                        currencies.get(shown.currency()),
+                        leg.to().partition(),
+                        open.begun()));
             }
         }
         return rows;
@@ -146,11 +134,11 @@ public record InTransit(int tenant) implements Survey<InTransit.Part> {
     @Override
     public Answer join(List<Part> parts) {
         long count = parts.stream().mapToLong(Part::count).sum();
-        List<Row> rows = oldest(parts.stream().flatMap(part -> part.oldest().stream()).toList());
-        return Answer.done(
-                out -> {
-                    out.number("total", count);
-                    out.list("rows", rows);
-                });
+        List<Row> rows =
+                oldest(parts.stream().flatMap(part -> part.oldest().stream()).toList());
+        return Answer.done(out -> {
+            out.number("total", count);
+            out.list("rows", rows);
+        });
     }
 }

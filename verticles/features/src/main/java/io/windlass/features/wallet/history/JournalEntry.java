@@ -66,34 +66,21 @@ public final class JournalEntry {
         List<Movement> movements = Movement.posted(logged.event(), state);
         Moment moment = logged.moment();
         String text =
-                movements.stream()
-                        .map(moved -> text(moved, moment, state))
-                        .collect(Collectors.joining());
+                movements.stream().map(moved -> text(moved, moment, state)).collect(Collectors.joining());
         return movements.isEmpty()
                 ? List.of()
-                : List.of(
-                        new EventRow(
-                                Optional.of(movements.get(0).transfer().tenant()),
-                                moment,
-                                false,
-                                out -> {
-                                    out.text("position", moment.position());
-                                    out.text("text", text);
-                                }));
+                : List.of(new EventRow(Optional.of(movements.get(0).transfer().tenant()), moment, false, out -> {
+                    out.text("position", moment.position());
+                    out.text("text", text);
+                }));
     }
 
     private static String text(Movement moved, Moment moment, Wallets state) {
         Transfer transfer = moved.transfer();
         Currency currency = state.currency(transfer.currency());
         return head(moment, transfer)
-                + posting(
-                        moved.debits() ? name(transfer.from().text()) : TRANSIT,
-                        -transfer.amount(),
-                        currency)
-                + posting(
-                        moved.credits() ? name(transfer.to().text()) : TRANSIT,
-                        transfer.amount(),
-                        currency)
+                + posting(moved.debits() ? name(transfer.from().text()) : TRANSIT, -transfer.amount(), currency)
+                + posting(moved.credits() ? name(transfer.to().text()) : TRANSIT, transfer.amount(), currency)
                 + "\n";
     }
 
@@ -101,8 +88,10 @@ public final class JournalEntry {
     private static String head(Moment moment, Transfer transfer) {
         String booked = Timestamps.format(moment.timeNanos());
         Optional<LocalDate> valueDate = transfer.note().valueDate();
-        String description =
-                transfer.note().description().replaceAll("[\\p{Cc}\\p{Z};]+", " ").strip();
+        String description = transfer.note()
+                .description()
+                .replaceAll("[\\p{Cc}\\p{Z};]+", " ")
+                .strip();
         return valueDate.map(LocalDate::toString).orElse(booked.substring(0, DATE_CHARS))
                 + " ("
                 + moment.position()
@@ -114,13 +103,7 @@ public final class JournalEntry {
     }
 
     private static String posting(String account, long amount, Currency currency) {
-        return "    "
-                + account
-                + "  "
-                + currency.format(amount)
-                + " "
-                + commodity(currency.code())
-                + "\n";
+        return "    " + account + "  " + currency.format(amount) + " " + commodity(currency.code()) + "\n";
     }
 
     /** A commodity with digits has to be quoted. */

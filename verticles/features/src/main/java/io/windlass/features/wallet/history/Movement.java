@@ -33,19 +33,18 @@ import java.util.Set;
  */
 record Movement(Transfer transfer, int leg, Direction sides) {
     /** The types of the events that post movements. */
-    static final Set<Integer> POSTING =
-            EventTypes.numbers(
-                    "Transferred",
-                    "TransferEnded",
-                    "CreditDecided",
-                    "TransferNoted",
-                    "HoldCaptured",
-                    "BranchPaid",
-                    "GroupMoved",
-                    "GroupHeard",
-                    "BranchEnded",
-                    "HoldGroupMoved",
-                    "PartEnded");
+    static final Set<Integer> POSTING = EventTypes.numbers(
+            "Transferred",
+            "TransferEnded",
+            "CreditDecided",
+            "TransferNoted",
+            "HoldCaptured",
+            "BranchPaid",
+            "GroupMoved",
+            "GroupHeard",
+            "BranchEnded",
+            "HoldGroupMoved",
+            "PartEnded");
 
     boolean debits() {
         return sides != Direction.CREDIT;
@@ -86,11 +85,7 @@ record Movement(Transfer transfer, int leg, Direction sides) {
         List<Movement> legs = new ArrayList<>();
         for (Leg leg : group.legs()) {
             Transfer moved = leg.transfer();
-            legs.add(
-                    new Movement(
-                            moved.with(moved.note().within(group.first().note())),
-                            legs.size(),
-                            Direction.BOTH));
+            legs.add(new Movement(moved.with(moved.note().within(group.first().note())), legs.size(), Direction.BOTH));
         }
         return legs;
     }
@@ -104,13 +99,10 @@ record Movement(Transfer transfer, int leg, Direction sides) {
             return ended.hasMoved() ? single(ended.transfer(), Direction.DEBIT) : List.of();
         }
         if (event instanceof CreditDecided credit) {
-            return credit.to().isPresent()
-                    ? single(credit.cause().transfer(), Direction.CREDIT)
-                    : List.of();
+            return credit.to().isPresent() ? single(credit.cause().transfer(), Direction.CREDIT) : List.of();
         }
         if (event instanceof HoldEvent.HoldCaptured captured) {
-            return single(
-                    captured.paid(), captured.to().isPresent() ? Direction.BOTH : Direction.DEBIT);
+            return single(captured.paid(), captured.to().isPresent() ? Direction.BOTH : Direction.DEBIT);
         }
         return of(shares(event), state);
     }
@@ -131,20 +123,15 @@ record Movement(Transfer transfer, int leg, Direction sides) {
             AccountProfile account = state.find(share.account()).orElseThrow().profile();
             AccountId own = new AccountId(state.idOf(account), share.account());
             AccountId other = AccountId.of(account.tenant(), share.counterparty());
-            Transfer moved =
-                    new Transfer(
-                            share.id(),
-                            account.tenant(),
-                            share.gives() ? own : other,
-                            share.gives() ? other : own,
-                            Math.abs(share.amount()),
-                            share.currency(),
-                            share.note().within(shares.get(0).note()));
-            all.add(
-                    new Movement(
-                            moved,
-                            share.leg(),
-                            share.gives() ? Direction.DEBIT : Direction.CREDIT));
+            Transfer moved = new Transfer(
+                    share.id(),
+                    account.tenant(),
+                    share.gives() ? own : other,
+                    share.gives() ? other : own,
+                    Math.abs(share.amount()),
+                    share.currency(),
+                    share.note().within(shares.get(0).note()));
+            all.add(new Movement(moved, share.leg(), share.gives() ? Direction.DEBIT : Direction.CREDIT));
         }
         return all;
     }

@@ -19,8 +19,7 @@ import java.util.Optional;
  */
 public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos) {
     /** Empty if the request names neither; naming both is an error. */
-    public static Read<Optional<PastCut>> of(
-            Request request, Optional<EventCut> cut, Optional<Long> time) {
+    public static Read<Optional<PastCut>> of(Request request, Optional<EventCut> cut, Optional<Long> time) {
         if (cut.isPresent() && time.isPresent()) {
             return Read.bad(
                     FieldType.INVALID_FIELD,
@@ -46,16 +45,15 @@ public record PastCut(Optional<EventCut> cut, long timeNanos, long askedAtNanos)
         long sequence = cut.get().sequence(now.partition());
         return sequence >= 1 && sequence <= now.sequence()
                 ? Optional.empty()
-                : Optional.of(
-                        new Malformed(
-                                Malformed.UNKNOWN_POSITION,
-                                HistoryFields.CUT.name(),
-                                "cut needs a position of partition "
-                                        + now.partition()
-                                        + " from "
-                                        + now.position(1)
-                                        + " to "
-                                        + now.position()));
+                : Optional.of(new Malformed(
+                        Malformed.UNKNOWN_POSITION,
+                        HistoryFields.CUT.name(),
+                        "cut needs a position of partition "
+                                + now.partition()
+                                + " from "
+                                + now.position(1)
+                                + " to "
+                                + now.position()));
     }
 
     /** The newest event that counts, at least the first one, which concerns no account. */

@@ -30,16 +30,13 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
         }
         long now = request.timeNanos();
         return Read.good(
-                position.map(text -> at(text, now))
-                        .or(() -> time.map(nanos -> new PastMoment(0, nanos, now))));
+                position.map(text -> at(text, now)).or(() -> time.map(nanos -> new PastMoment(0, nanos, now))));
     }
 
     private static PastMoment at(String position, long now) {
         int colon = position.indexOf(':');
         return new PastMoment(
-                Integer.parseInt(position.substring(0, colon)),
-                Long.parseLong(position.substring(colon + 1)),
-                now);
+                Integer.parseInt(position.substring(0, colon)), Long.parseLong(position.substring(colon + 1)), now);
     }
 
     /** Returns an error if this moment is in the future or belongs to another partition. */
@@ -63,10 +60,7 @@ public record PastMoment(int partition, long point, long askedAtNanos) {
         return point > now.sequence()
                 ? unknown(
                         HistoryFields.AT_POSITION.name(),
-                        "there is no event at "
-                                + position
-                                + " yet: the newest is "
-                                + now.position())
+                        "there is no event at " + position + " yet: the newest is " + now.position())
                 : Optional.empty();
     }
 

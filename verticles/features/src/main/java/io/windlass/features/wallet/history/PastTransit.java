@@ -21,16 +21,15 @@ import java.util.function.Consumer;
 final class PastTransit {
     private static final int BOOKINGS_MAX = 5_000;
     private static final long EVENTS_MAX = 200_000;
-    private static final Set<Integer> BOOKINGS =
-            EventTypes.numbers(
-                    "TransferEnded",
-                    "CreditDecided",
-                    "HoldCaptured",
-                    "BranchPaid",
-                    "GroupHeard",
-                    "BranchEnded",
-                    "HoldGroupMoved",
-                    "PartEnded");
+    private static final Set<Integer> BOOKINGS = EventTypes.numbers(
+            "TransferEnded",
+            "CreditDecided",
+            "HoldCaptured",
+            "BranchPaid",
+            "GroupHeard",
+            "BranchEnded",
+            "HoldGroupMoved",
+            "PartEnded");
 
     private final int tenant;
     private final Map<Currency, BigInteger> sums = new HashMap<>();
@@ -40,16 +39,11 @@ final class PastTransit {
     /** Begins with the balances at {@code now}. */
     PastTransit(int tenant, Wallets state, Moment now) {
         this.tenant = tenant;
-        state.crossings()
-                .forEachTransit(
-                        row -> {
-                            if (row.tenant() == tenant) {
-                                sums.merge(
-                                        state.currency(row.currency()),
-                                        row.balance(),
-                                        BigInteger::add);
-                            }
-                        });
+        state.crossings().forEachTransit(row -> {
+            if (row.tenant() == tenant) {
+                sums.merge(state.currency(row.currency()), row.balance(), BigInteger::add);
+            }
+        });
         // Without an account with another partition, no event has booked anything there.
         this.lastEvent = sums.isEmpty() ? 0 : now.sequence();
     }
@@ -90,11 +84,8 @@ final class PastTransit {
         }
         nextEvent = next;
         bookings.removeIf(logged -> logged.moment().sequence() > lastEvent);
-        return state ->
-                bookings.forEach(
-                        logged ->
-                                Movement.posted(logged.event(), state)
-                                        .forEach(moved -> undo(moved, state)));
+        return state -> bookings.forEach(
+                logged -> Movement.posted(logged.event(), state).forEach(moved -> undo(moved, state)));
     }
 
     private void undo(Movement moved, Wallets state) {

@@ -44,11 +44,8 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
 
     /** Empty if the request names no cut and no time. */
     public static Optional<Verb.Gathering<Wallets>> of(Request request) {
-        Read<Optional<PastCut>> read =
-                PastCut.of(
-                        request,
-                        request.find(HistoryFields.AT_CUT).map(EventCut::of),
-                        request.find(HistoryFields.AT_TIME));
+        Read<Optional<PastCut>> read = PastCut.of(
+                request, request.find(HistoryFields.AT_CUT).map(EventCut::of), request.find(HistoryFields.AT_TIME));
         return read instanceof Read.Good<Optional<PastCut>> good && good.value().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new PastTrialBalance(request.tenant(), read));
@@ -62,8 +59,7 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
     public BoundLookup<Wallets> question(int index) {
         return read instanceof Read.Bad<?>
                 ? new Lookup.NoRows<Wallets>().asQuestion()
-                : new Step(tenant, past(), Optional.ofNullable(walks.get(index)))
-                        .into(walk -> walks.put(index, walk));
+                : new Step(tenant, past(), Optional.ofNullable(walks.get(index))).into(walk -> walks.put(index, walk));
     }
 
     @Override
@@ -76,17 +72,16 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
         if (past().cut()
                 .filter(cut -> !partitions.equals(List.copyOf(cut.sequences().keySet())))
                 .isPresent()) {
-            return Optional.of(
-                    new Malformed(
-                            Malformed.UNKNOWN_POSITION,
-                            HistoryFields.AT_CUT.name(),
-                            "cut may name only the partitions " + partitions));
+            return Optional.of(new Malformed(
+                    Malformed.UNKNOWN_POSITION,
+                    HistoryFields.AT_CUT.name(),
+                    "cut may name only the partitions " + partitions));
         }
         if (!walks.values().stream().allMatch(Walk::isDone)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new TrialBalance(tenant).join(walks.values().stream().map(Walk::sums).toList()));
+        return Optional.of(new TrialBalance(tenant)
+                .join(walks.values().stream().map(Walk::sums).toList()));
     }
 
     /**
@@ -107,69 +102,48 @@ public final class PastTrialBalance implements Verb.Gathering<Wallets> {
         }
     }
 
-    private record Step(int tenant, PastCut past, Optional<Walk> before)
-            implements Lookup<Wallets, Walk> {
+    private record Step(int tenant, PastCut past, Optional<Walk> before) implements Lookup<Wallets, Walk> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Walk> found) {
             Optional<Answer> refusal = past.refusal(now);
             if (refusal.isPresent()) {
                 return new Finding.Found<>(refusal.get());
             }
-            Walk walk =
-                    before.orElseGet(
-                            () ->
-                                    new Walk(
-                                            new TrialBalance.Part(now.partition(), 0),
-                                            new PastTransit(tenant, state, now).progress(),
-                                            1,
-                                            state.accountCount(),
-                                            false));
-            List<WalletAccount> some =
-                    LongStream.rangeClosed(walk.nextAccount, walk.lastAccount)
-                            .limit(ACCOUNTS_MAX)
-                            .mapToObj(state::numbered)
-                            .filter(account -> account.profile().tenant() == tenant)
-                            .toList();
-            return new Finding.Traced<>(
-                    log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
+            Walk walk = before.orElseGet(() -> new Walk(
+                    new TrialBalance.Part(now.partition(), 0),
+                    new PastTransit(tenant, state, now).progress(),
+                    1,
+                    state.accountCount(),
+                    false));
+            List<WalletAccount> some = LongStream.rangeClosed(walk.nextAccount, walk.lastAccount)
+                    .limit(ACCOUNTS_MAX)
+                    .mapToObj(state::numbered)
+                    .filter(account -> account.profile().tenant() == tenant)
+                    .toList();
+            return new Finding.Traced<>(log -> read(log, walk, some).andThen(next -> Lookup.done(found, next)));
         }
 
-        private Function<Wallets, Walk> read(
-                LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some) {
-            long sequence =
-                    walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
+        private Function<Wallets, Walk> read(LoggedEvents<Wallets> log, Walk walk, List<WalletAccount> some) {
+            long sequence = walk.accounts.sequence() == 0 ? past.sequence(log) : walk.accounts.sequence();
             Map<AccountProfile, Long> balances = new LinkedHashMap<>();
             for (WalletAccount account : some) {
-                posted(log, account, sequence)
-                        .ifPresent(posted -> balances.put(account.profile(), posted));
+                posted(log, account, sequence).ifPresent(posted -> balances.put(account.profile(), posted));
             }
             PastTransit transit = new PastTransit(tenant, walk.transit);
             Consumer<Wallets> undo = transit.read(log, sequence);
             long next = walk.nextAccount + ACCOUNTS_MAX;
             return state -> {
-                var sums =
-                        new TrialBalance.Part(
-                                walk.accounts.partition(),
-                                sequence,
-                                new TreeMap<>(walk.accounts.lines()));
-                balances.forEach(
-                        (account, posted) ->
-                                sums.addAccount(
-                                        state.currency(account.currency()),
-                                        account.kind(),
-                                        posted));
+                var sums = new TrialBalance.Part(
+                        walk.accounts.partition(), sequence, new TreeMap<>(walk.accounts.lines()));
+                balances.forEach((account, posted) ->
+                        sums.addAccount(state.currency(account.currency()), account.kind(), posted));
                 undo.accept(state);
                 return new Walk(
-                        sums,
-                        transit.progress(),
-                        next,
-                        walk.lastAccount,
-                        next > walk.lastAccount && transit.isDone());
+                        sums, transit.progress(), next, walk.lastAccount, next > walk.lastAccount && transit.isDone());
             };
         }
 
-        private static Optional<Long> posted(
-                LoggedEvents<Wallets> log, WalletAccount account, long sequence) {
+        private static Optional<Long> posted(LoggedEvents<Wallets> log, WalletAccount account, long sequence) {
             return account.lastSequence() <= sequence
                     ? Optional.of(account.standing().posted())
                     : new AccountTrail(log, account)

@@ -96,9 +96,7 @@ public final class StandingHistory {
     private void read(LoggedEvents<Wallets> log, long until) {
         long end = next + READ_MAX;
         while (next <= until && next < end && !isFull()) {
-            next =
-                    log.readOn(
-                            next, Integer.MAX_VALUE, StandingHistory::tellsPostedAlone, this::note);
+            next = log.readOn(next, Integer.MAX_VALUE, StandingHistory::tellsPostedAlone, this::note);
         }
     }
 

@@ -30,8 +30,7 @@ import java.util.function.Function;
  * @param place where the page begins
  * @param limit the maximum number of rows
  */
-public record Statement(int tenant, String accountId, StatementCursor place, int limit)
-        implements Question<Wallets> {
+public record Statement(int tenant, String accountId, StatementCursor place, int limit) implements Question<Wallets> {
     /** The maximum number of events scanned per page, since few of them may have moved money. */
     private static final int EVENTS_MAX = 20_000;
 
@@ -46,12 +45,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
      * @param until the last sequence of the statement
      * @param next the version of the first event that was not read, if there is one
      */
-    private record Page(
-            Balance opening,
-            List<StatementRow> rows,
-            Balance closing,
-            long until,
-            Optional<Long> next) {}
+    private record Page(Balance opening, List<StatementRow> rows, Balance closing, long until, Optional<Long> next) {}
 
     private record Balance(long posted, long atNanos) {
         Document document(Currency currency) {
@@ -75,17 +69,15 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         }
         long version = account.get().standing().version();
         if (place.until() > now.sequence() || place.next() > version) {
-            return new Finding.Found<>(
-                    new Malformed(
-                            Malformed.UNKNOWN_POSITION,
-                            HistoryFields.CURSOR.name(),
-                            "the cursor names what this node does not have yet: ask again"));
+            return new Finding.Found<>(new Malformed(
+                    Malformed.UNKNOWN_POSITION,
+                    HistoryFields.CURSOR.name(),
+                    "the cursor names what this node does not have yet: ask again"));
         }
         return new Finding.Traced<>(log -> read(log, account.get()));
     }
 
-    private Function<Wallets, Finding<Wallets>> read(
-            LoggedEvents<Wallets> log, WalletAccount account) {
+    private Function<Wallets, Finding<Wallets>> read(LoggedEvents<Wallets> log, WalletAccount account) {
         long until = place.until() == 0 ? log.newest().sequence() : place.until();
         AccountTrail trail = new AccountTrail(log, account);
         boolean hasEnd = place.toNanos() != StatementCursor.NO_END;
@@ -95,20 +87,17 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
             return state -> new Finding.Found<>(BalanceAt.notOpenYet(account));
         }
         Optional<Stop> before =
-                place.fromNanos() == 0
-                        ? Optional.empty()
-                        : trail.until(log.until(place.fromNanos() - 1));
+                place.fromNanos() == 0 ? Optional.empty() : trail.until(log.until(place.fromNanos() - 1));
         long openingNanos = Math.max(place.fromNanos(), account.profile().openedAtNanos());
         long closingNanos = Math.min(place.toNanos(), log.moment(until).timeNanos());
-        Page page =
-                page(
-                        trail,
-                        account.profile().name(),
-                        new Balance(posted(before), openingNanos),
-                        new Balance(posted(last), closingNanos),
-                        before.map(Stop::version).orElse(0L) + 1,
-                        last.get().version(),
-                        until);
+        Page page = page(
+                trail,
+                account.profile().name(),
+                new Balance(posted(before), openingNanos),
+                new Balance(posted(last), closingNanos),
+                before.map(Stop::version).orElse(0L) + 1,
+                last.get().version(),
+                until);
         return state -> new Finding.Found<>(Answer.done(document(page, account, state)));
     }
 
@@ -117,13 +106,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     }
 
     private Page page(
-            AccountTrail trail,
-            Id128 name,
-            Balance opening,
-            Balance closing,
-            long low,
-            long high,
-            long until) {
+            AccountTrail trail, Id128 name, Balance opening, Balance closing, long low, long high, long until) {
         List<StatementRow> rows = new ArrayList<>();
         boolean descending = place.descending();
         long next = place.next() == 0 ? (descending ? high : low) : place.next();
@@ -137,11 +120,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
             next = descending ? first - 1 : last + 1;
         }
         return new Page(
-                opening,
-                rows,
-                closing,
-                until,
-                low <= next && next <= high ? Optional.of(next) : Optional.empty());
+                opening, rows, closing, until, low <= next && next <= high ? Optional.of(next) : Optional.empty());
     }
 
     /** The rows for versions {@code first} to {@code last}, in the requested order. */
@@ -149,8 +128,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
         List<StatementRow> rows = new ArrayList<>();
         Stop stop = trail.version(last);
         while (stop.version() >= first) {
-            Optional<Stop> earlier =
-                    stop.version() == 1 ? Optional.empty() : Optional.of(trail.before(stop));
+            Optional<Stop> earlier = stop.version() == 1 ? Optional.empty() : Optional.of(trail.before(stop));
             rows.add(StatementRow.of(stop, earlier));
             if (earlier.isEmpty()) {
                 break;
@@ -164,20 +142,15 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
     }
 
     /** Adds the lines that fit; returns where the next page begins. */
-    private Optional<StatementCursor> fill(
-            List<Document> shown, Page page, Currency currency, Wallets state) {
+    private Optional<StatementCursor> fill(List<Document> shown, Page page, Currency currency, Wallets state) {
         for (StatementRow row : page.rows) {
             List<Document> lines = new ArrayList<>();
             long balance = row.before();
             for (StatementRow.Line line : row.lines(accountId, currency, state)) {
                 balance += line.change();
-                lines.add(
-                        place.descending() ? 0 : lines.size(),
-                        line.document(currency.format(balance)));
+                lines.add(place.descending() ? 0 : lines.size(), line.document(currency.format(balance)));
             }
-            for (int i = row.version() == place.next() ? place.skipped() : 0;
-                    i < lines.size();
-                    i++) {
+            for (int i = row.version() == place.next() ? place.skipped() : 0; i < lines.size(); i++) {
                 if (shown.size() == limit) {
                     return Optional.of(place.at(page.until, row.version(), i));
                 }

@@ -23,30 +23,22 @@ import java.util.Optional;
  * @param skipped the lines of that event that earlier pages have shown, at most 63
  */
 public record StatementCursor(
-        long account,
-        boolean descending,
-        long fromNanos,
-        long toNanos,
-        long until,
-        long next,
-        int skipped) {
+        long account, boolean descending, long fromNanos, long toNanos, long until, long next, int skipped) {
     static final long NO_END = Long.MAX_VALUE;
     private static final int BYTES = 1 + 5 * Long.BYTES;
 
     /** Returns the request's cursor, or that of the first page if it has none. */
     public static Read<StatementCursor> of(Request request) {
-        long account = Wallets.name(request.tenant(), request.get(WalletFields.ACCOUNT_ID)).low();
+        long account = Wallets.name(request.tenant(), request.get(WalletFields.ACCOUNT_ID))
+                .low();
         Optional<String> text = request.find(HistoryFields.CURSOR);
         if (text.isPresent()) {
             return read(text.get())
                     .filter(cursor -> cursor.account == account)
                     .map(Read::good)
-                    .orElseGet(
-                            () ->
-                                    bad(
-                                            HistoryFields.CURSOR.name(),
-                                            "cursor must be the next_cursor of a page of this"
-                                                    + " account"));
+                    .orElseGet(() -> bad(
+                            HistoryFields.CURSOR.name(),
+                            "cursor must be the next_cursor of a page of this" + " account"));
         }
         long from = request.find(HistoryFields.FROM).orElse(0L);
         long to = request.find(HistoryFields.TO).orElse(NO_END);
@@ -79,15 +71,14 @@ public record StatementCursor(
             }
             Source source = new Source(bytes);
             int flags = source.u8();
-            return Optional.of(
-                            new StatementCursor(
-                                    source.u64(),
-                                    (flags & 1) != 0,
-                                    source.u64(),
-                                    source.u64(),
-                                    source.u64(),
-                                    source.u64(),
-                                    flags >> 1))
+            return Optional.of(new StatementCursor(
+                            source.u64(),
+                            (flags & 1) != 0,
+                            source.u64(),
+                            source.u64(),
+                            source.u64(),
+                            source.u64(),
+                            flags >> 1))
                     .filter(cursor -> cursor.skipped > 0 || (cursor.until > 0 && cursor.next > 0));
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();

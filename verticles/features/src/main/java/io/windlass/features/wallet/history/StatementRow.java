@@ -44,7 +44,8 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
     /** The row of an event; {@code earlier} is the account's event before it, if there is one. */
     static StatementRow of(Stop stop, Optional<Stop> earlier) {
         long before = earlier.map(stopBefore -> stopBefore.step().posted()).orElse(0L);
-        return new StatementRow(stop.version(), stop.logged(), before, stop.step().posted());
+        return new StatementRow(
+                stop.version(), stop.logged(), before, stop.step().posted());
     }
 
     /** Whether it belongs to the statement of {@code account}: it has moved money, or opened it. */
@@ -59,18 +60,12 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
     List<Line> lines(String accountId, Currency currency, Wallets state) {
         List<Movement> all = movements(accountId, state);
         // A group of format 2 keeps the one row that its release has shown.
-        boolean isOldGroup =
-                all.size() > 1 && all.stream().noneMatch(one -> one.transfer().note().hasDetails());
+        boolean isOldGroup = all.size() > 1
+                && all.stream().noneMatch(one -> one.transfer().note().hasDetails());
         return version == 1 || isOldGroup
                 ? List.of(whole(accountId, currency, state))
                 : all.stream()
-                        .map(
-                                moved ->
-                                        line(
-                                                moved.change(accountId),
-                                                List.of(moved),
-                                                accountId,
-                                                currency))
+                        .map(moved -> line(moved.change(accountId), List.of(moved), accountId, currency))
                         .toList();
     }
 
@@ -92,30 +87,25 @@ record StatementRow(long version, LoggedEvents.Logged<Wallets> logged, long befo
 
     private Line line(long change, List<Movement> moved, String accountId, Currency currency) {
         Optional<Movement> first = moved.stream().findFirst();
-        List<String> others =
-                moved.stream().map(one -> one.counterparty(accountId)).distinct().toList();
+        List<String> others = moved.stream()
+                .map(one -> one.counterparty(accountId))
+                .distinct()
+                .toList();
         Note note = first.map(one -> one.transfer().note()).orElse(Note.NONE);
-        Document head =
-                out -> {
-                    WalletDocuments.moment(out, logged.moment());
-                    out.text("type", logged.name());
-                    WalletDocuments.textOrNull(
-                            out, "transaction_id", first.map(one -> one.transfer().id().words()));
-                    WalletDocuments.textOrNull(
-                            out,
-                            "counterparty",
-                            others.size() == 1 ? Optional.of(others.get(0)) : Optional.empty());
-                    out.text("amount", currency.format(Math.abs(change)));
-                    out.text("direction", change < 0 ? "debit" : "credit");
-                };
-        return new Line(
-                change,
-                head,
-                out -> {
-                    out.text("description", note.description());
-                    out.number("leg", first.map(Movement::leg).orElse(0));
-                    WalletDocuments.textOrNull(
-                            out, "value_date", note.valueDate().map(LocalDate::toString));
-                });
+        Document head = out -> {
+            WalletDocuments.moment(out, logged.moment());
+            out.text("type", logged.name());
+            WalletDocuments.textOrNull(
+                    out, "transaction_id", first.map(one -> one.transfer().id().words()));
+            WalletDocuments.textOrNull(
+                    out, "counterparty", others.size() == 1 ? Optional.of(others.get(0)) : Optional.empty());
+            out.text("amount", currency.format(Math.abs(change)));
+            out.text("direction", change < 0 ? "debit" : "credit");
+        };
+        return new Line(change, head, out -> {
+            out.text("description", note.description());
+            out.number("leg", first.map(Movement::leg).orElse(0));
+            WalletDocuments.textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
+        });
     }
 }

@@ -18,8 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the events of one stripe for a page of a {@link StripedStatement}. */
-record StripeEvents(AccountId account, StatementCursor place, int limit)
-        implements Lookup<Wallets, StripeEvents.Part> {
+record StripeEvents(AccountId account, StatementCursor place, int limit) implements Lookup<Wallets, StripeEvents.Part> {
     /** The bits of a cursor's position that hold the sequence. */
     static final int SEQUENCE_BITS = 48;
 
@@ -45,12 +44,8 @@ record StripeEvents(AccountId account, StatementCursor place, int limit)
     @Override
     public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Part> found) {
         return state.find(account.name())
-                .<Finding<Wallets>>map(
-                        stripe ->
-                                new Finding.Traced<>(
-                                        log ->
-                                                read(log, stripe)
-                                                        .andThen(part -> Lookup.done(found, part))))
+                .<Finding<Wallets>>map(stripe ->
+                        new Finding.Traced<>(log -> read(log, stripe).andThen(part -> Lookup.done(found, part))))
                 .orElseGet(Lookup::done);
     }
 
@@ -64,10 +59,9 @@ record StripeEvents(AccountId account, StatementCursor place, int limit)
         long count = (long) limit + SPARE_EVENTS;
         long from = version(border);
         long to = version(place.descending() ? first : last);
-        List<StatementRow> events =
-                place.descending()
-                        ? events(trail, Math.max(to, from - count), from)
-                        : events(trail, from, Math.min(to, from + count));
+        List<StatementRow> events = place.descending()
+                ? events(trail, Math.max(to, from - count), from)
+                : events(trail, from, Math.min(to, from + count));
         Moment now = log.newest();
         return state -> {
             Currency currency = state.currency(stripe.profile().currency());
@@ -108,12 +102,7 @@ record StripeEvents(AccountId account, StatementCursor place, int limit)
         return events;
     }
 
-    private List<Row> rows(
-            List<StatementRow> events,
-            boolean hasMore,
-            Currency currency,
-            Wallets state,
-            Moment now) {
+    private List<Row> rows(List<StatementRow> events, boolean hasMore, Currency currency, Wallets state, Moment now) {
         List<Row> rows = new ArrayList<>();
         boolean isHome = !state.stripes().isAway(account.name(), now);
         int farthest = place.descending() ? events.size() - 1 : 0;

@@ -25,8 +25,7 @@ public record StripeSum(String accountId, Currency currency, List<Balances> stri
     /** The sum of one stripe, or of an account that has none. */
     static StripeSum of(WalletAccount account, Balances standing, Moment moment, Wallets state) {
         AccountProfile profile = account.profile();
-        return new StripeSum(
-                state.idOf(profile), state.currency(profile.currency()), List.of(standing), moment);
+        return new StripeSum(state.idOf(profile), state.currency(profile.currency()), List.of(standing), moment);
     }
 
     StripeSum plus(StripeSum other) {

@@ -41,24 +41,17 @@ public final class StripedAccount implements Verb.Gathering<Wallets> {
 
     /** The question that adds the stripes of one partition to {@code accounts}. */
     static BoundLookup<Wallets> readAll(List<StripedAccount> accounts) {
-        return new FindStripes(accounts.stream().map(account -> account.name).toList())
-                .into(
-                        found -> {
-                            for (int i = 0; i < found.size(); i++) {
-                                found.get(i).ifPresent(accounts.get(i)::add);
-                            }
-                        });
+        return new FindStripes(accounts.stream().map(account -> account.name).toList()).into(found -> {
+            for (int i = 0; i < found.size(); i++) {
+                found.get(i).ifPresent(accounts.get(i)::add);
+            }
+        });
     }
 
     /** An account in one partition; {@code home} is empty if it is a stripe away from home. */
-    private record Part(
-            StripeSum sum,
-            Optional<Stripe> stripe,
-            Optional<AccountDocument> home,
-            boolean isClosing) {}
+    private record Part(StripeSum sum, Optional<Stripe> stripe, Optional<AccountDocument> home, boolean isClosing) {}
 
-    private record FindStripes(List<Id128> names)
-            implements RowLookup<Wallets, List<Optional<Part>>> {
+    private record FindStripes(List<Id128> names) implements RowLookup<Wallets, List<Optional<Part>>> {
         @Override
         public List<Optional<Part>> read(Wallets state, Moment now) {
             return names.stream()
@@ -89,10 +82,7 @@ public final class StripedAccount implements Verb.Gathering<Wallets> {
 
     @Override
     public Optional<Answer> answer() {
-        return Optional.of(
-                home.isPresent()
-                        ? then.apply(this)
-                        : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+        return Optional.of(home.isPresent() ? then.apply(this) : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
     }
 
     /** The state and the version of the home stripe. */
@@ -107,11 +97,7 @@ public final class StripedAccount implements Verb.Gathering<Wallets> {
     /** Whether every stripe has applied all that the home stripe has ordered. */
     public boolean isAlike() {
         return !isClosing
-                && stripes.stream()
-                        .allMatch(
-                                one ->
-                                        one.equals(stripes.get(0))
-                                                && one.partitions() == stripes.size());
+                && stripes.stream().allMatch(one -> one.equals(stripes.get(0)) && one.partitions() == stripes.size());
     }
 
     /** The account as clients see it. */

@@ -36,12 +36,10 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
     private Answer missing = Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
 
     /** A stripe with its newest event at that time, and the moments of its last two events. */
-    private record Part(
-            StripeSum sum, StatementRow.Line event, Moment last, Optional<Moment> earlier) {}
+    private record Part(StripeSum sum, StatementRow.Line event, Moment last, Optional<Moment> earlier) {}
 
     /** {@code then} is empty for the newest events; {@code explains} adds the last event. */
-    public StripedBalanceAt(
-            int tenant, String accountId, Optional<PastMoment> then, boolean explains) {
+    public StripedBalanceAt(int tenant, String accountId, Optional<PastMoment> then, boolean explains) {
         this.tenant = tenant;
         this.accountId = accountId;
         this.then = then;
@@ -53,15 +51,12 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
     @Override
     public BoundLookup<Wallets> question(int index) {
         if (seeksTime) {
-            return new SeekTime(then.orElseThrow())
-                    .into(nanos -> time = Optional.of(new PastMoment(0, nanos, nanos)));
+            return new SeekTime(then.orElseThrow()).into(nanos -> time = Optional.of(new PastMoment(0, nanos, nanos)));
         }
-        return new ReadStripe(tenant, accountId, then, time)
-                .into(
-                        found -> {
-                            found.part.ifPresent(parts::add);
-                            missing = found.missing.orElse(missing);
-                        });
+        return new ReadStripe(tenant, accountId, then, time).into(found -> {
+            found.part.ifPresent(parts::add);
+            missing = found.missing.orElse(missing);
+        });
     }
 
     private record SeekTime(PastMoment position) implements Lookup<Wallets, Long> {
@@ -70,40 +65,33 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
             if (position.partition() != now.partition() || position.point() > now.sequence()) {
                 return Lookup.done();
             }
-            return new Finding.Traced<>(
-                    log -> {
-                        long nanos =
-                                position.point() == 0
-                                        ? 0
-                                        : log.moment(position.point()).timeNanos();
-                        return rows -> Lookup.done(found, nanos);
-                    });
+            return new Finding.Traced<>(log -> {
+                long nanos =
+                        position.point() == 0 ? 0 : log.moment(position.point()).timeNanos();
+                return rows -> Lookup.done(found, nanos);
+            });
         }
     }
 
     /** A stripe, or the refusal of one that was not open yet, which adds nothing. */
     private record Told(Optional<Part> part, Optional<Answer> missing) {}
 
-    private record ReadStripe(
-            int tenant, String accountId, Optional<PastMoment> then, Optional<PastMoment> time)
+    private record ReadStripe(int tenant, String accountId, Optional<PastMoment> then, Optional<PastMoment> time)
             implements Lookup<Wallets, Told> {
         @Override
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<Told> told) {
             Optional<PastMoment> own =
                     then.filter(moment -> moment.partition() == now.partition()).or(() -> time);
-            BalanceAt.Shown keep =
-                    (found, rows) -> {
-                        told.accept(new Told(Optional.of(part(found, rows)), Optional.empty()));
-                        return out -> {};
-                    };
+            BalanceAt.Shown keep = (found, rows) -> {
+                told.accept(new Told(Optional.of(part(found, rows)), Optional.empty()));
+                return out -> {};
+            };
             return unlessMissing(new BalanceAt(tenant, accountId, own, keep).ask(state, now), told);
         }
 
-        private static Finding<Wallets> unlessMissing(
-                Finding<Wallets> finding, Consumer<Told> told) {
+        private static Finding<Wallets> unlessMissing(Finding<Wallets> finding, Consumer<Told> told) {
             if (finding instanceof Finding.Traced<Wallets> traced) {
-                return new Finding.Traced<>(
-                        log -> traced.trace().read(log).andThen(next -> unlessMissing(next, told)));
+                return new Finding.Traced<>(log -> traced.trace().read(log).andThen(next -> unlessMissing(next, told)));
             }
             if (finding instanceof Finding.Found<Wallets> found
                     && found.answer() instanceof Rejected no
@@ -130,28 +118,24 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
             seeksTime = false;
             return time.isPresent()
                     ? Optional.empty()
-                    : Optional.of(
-                            new Malformed(
-                                    Malformed.UNKNOWN_POSITION,
-                                    HistoryFields.AT_POSITION.name(),
-                                    "the wallet has no event at at_position"));
+                    : Optional.of(new Malformed(
+                            Malformed.UNKNOWN_POSITION,
+                            HistoryFields.AT_POSITION.name(),
+                            "the wallet has no event at at_position"));
         }
-        return Optional.of(
-                parts.stream()
-                        .map(Part::sum)
-                        .reduce(StripeSum::plus)
-                        .map(sum -> Answer.done(explains ? explanation(sum) : sum))
-                        .orElse(missing));
+        return Optional.of(parts.stream()
+                .map(Part::sum)
+                .reduce(StripeSum::plus)
+                .map(sum -> Answer.done(explains ? explanation(sum) : sum))
+                .orElse(missing));
     }
 
     private Document explanation(StripeSum sum) {
-        Part newest =
-                Collections.max(parts, Comparator.comparing(Part::last, StripedStatement.ORDER));
-        Optional<String> previous =
-                Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
-                        .filter(moment -> !moment.equals(newest.last))
-                        .max(StripedStatement.ORDER)
-                        .map(Moment::position);
+        Part newest = Collections.max(parts, Comparator.comparing(Part::last, StripedStatement.ORDER));
+        Optional<String> previous = Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
+                .filter(moment -> !moment.equals(newest.last))
+                .max(StripedStatement.ORDER)
+                .map(Moment::position);
         String balance = sum.currency().format(sum.sum(Balances::posted));
         return out -> {
             sum.write(out);

@@ -29,10 +29,9 @@ import java.util.Optional;
  */
 public final class StripedStatement implements Verb.Gathering<Wallets> {
     /** The order of events of several partitions. */
-    static final Comparator<Moment> ORDER =
-            Comparator.comparingLong(Moment::timeNanos)
-                    .thenComparingInt(Moment::partition)
-                    .thenComparingLong(Moment::sequence);
+    static final Comparator<Moment> ORDER = Comparator.comparingLong(Moment::timeNanos)
+            .thenComparingInt(Moment::partition)
+            .thenComparingLong(Moment::sequence);
 
     private final AccountId account;
     private final StatementCursor place;
@@ -52,8 +51,7 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
     }
 
     public static Read<Verb.Asking<Wallets>> of(Request request) {
-        return StatementCursor.of(request)
-                .then(place -> Read.good(new StripedStatement(request, place)));
+        return StatementCursor.of(request).then(place -> Read.good(new StripedStatement(request, place)));
     }
 
     @Override
@@ -80,14 +78,12 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
         Optional<String> next = merge(page).map(StatementCursor::text);
         Document first = balance(opening, Math.max(place.fromNanos(), openedNanos));
         Document last = balance(closing, endNanos());
-        return Optional.of(
-                Answer.done(
-                        out -> {
-                            out.object("opening", first);
-                            out.list("rows", page);
-                            out.object("closing", last);
-                            WalletDocuments.textOrNull(out, "next_cursor", next);
-                        }));
+        return Optional.of(Answer.done(out -> {
+            out.object("opening", first);
+            out.list("rows", page);
+            out.object("closing", last);
+            WalletDocuments.textOrNull(out, "next_cursor", next);
+        }));
     }
 
     /** Fills the page; returns where the next one begins. */
@@ -110,9 +106,8 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
             }
             skipped = 0;
             until = row.moment().timeNanos();
-            position =
-                    (long) row.moment().partition() << StripeEvents.SEQUENCE_BITS
-                            | row.moment().sequence();
+            position = (long) row.moment().partition() << StripeEvents.SEQUENCE_BITS
+                    | row.moment().sequence();
             if (row.endsPage()) {
                 return Optional.of(cursor(until, position, 0));
             }
@@ -127,13 +122,7 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
 
     private StatementCursor cursor(long until, long position, int skipped) {
         return new StatementCursor(
-                place.account(),
-                place.descending(),
-                place.fromNanos(),
-                endNanos(),
-                until,
-                position,
-                skipped);
+                place.account(), place.descending(), place.fromNanos(), endNanos(), until, position, skipped);
     }
 
     private Document balance(BigInteger posted, long atNanos) {

@@ -69,17 +69,10 @@ public record Transaction(
     /** A leg, with the money that has gone back from it. */
     public record Part(Transfer transfer, int leg, Currency money, Reversal reversal) {
         static Part of(Transfer transfer, int leg, Wallets state) {
-            Currency money =
-                    state.findCurrency(transfer.currency())
-                            .or(
-                                    () ->
-                                            state.find(transfer.from().name())
-                                                    .map(
-                                                            payer ->
-                                                                    state.currency(
-                                                                            payer.profile()
-                                                                                    .currency())))
-                            .orElse(NO_CURRENCY);
+            Currency money = state.findCurrency(transfer.currency())
+                    .or(() -> state.find(transfer.from().name())
+                            .map(payer -> state.currency(payer.profile().currency())))
+                    .orElse(NO_CURRENCY);
             return new Part(transfer, leg, money, WalletDocuments.NOTHING);
         }
 
@@ -98,7 +91,8 @@ public record Transaction(
 
         private boolean isShownTo(Principal reader) {
             return reader.may(Grant.WALLET, Endpoint.Scope.READ, transfer.from().text())
-                    || reader.may(Grant.WALLET, Endpoint.Scope.READ, transfer.to().text());
+                    || reader.may(
+                            Grant.WALLET, Endpoint.Scope.READ, transfer.to().text());
         }
 
         private Document document() {
@@ -119,12 +113,11 @@ public record Transaction(
 
     /** The key under which the reversals of a leg are counted. */
     public Id128 key(Part part) {
-        return Hashes.sha256Of128(
-                new Sink(KEY_BYTES)
-                        .u128(scope)
-                        .u128(head.transfer.id().value())
-                        .u32(part.leg)
-                        .toBytes());
+        return Hashes.sha256Of128(new Sink(KEY_BYTES)
+                .u128(scope)
+                .u128(head.transfer.id().value())
+                .u32(part.leg)
+                .toBytes());
     }
 
     /** The leg that was refused, or the first one if that has no amount of its own. */
@@ -151,34 +144,30 @@ public record Transaction(
      * currency. It has the legs with an account that {@code reader} may read.
      */
     public Document document(String payer, Principal reader) {
-        List<Part> own =
-                legs.stream().filter(part -> part.transfer.from().text().equals(payer)).toList();
+        List<Part> own = legs.stream()
+                .filter(part -> part.transfer.from().text().equals(payer))
+                .toList();
         Part first = own.isEmpty() ? head : own.get(0);
-        List<Part> paid = own.stream().filter(part -> part.money.equals(first.money)).toList();
-        Reversal reversal =
-                new Reversal(
-                        first.reversal.id(),
-                        paid.stream().mapToLong(part -> part.reversal.amount()).sum(),
-                        paid.stream().flatMap(part -> part.reversal.newest().stream()).toList());
-        Transfer shown =
-                first.transfer
-                        .with(paid.stream().mapToLong(part -> part.transfer.amount()).sum())
-                        .with(head.transfer.note());
-        List<Document> rows =
-                legs.stream().filter(part -> part.isShownTo(reader)).map(Part::document).toList();
-        return WalletDocuments.transfer(
-                shown,
-                status.name(),
-                first.money,
-                moment,
-                reversal,
-                out -> {
-                    failure.ifPresent(no -> out.text("code", no.denial().why().code()));
-                    if (isGroup) {
-                        failure.ifPresent(no -> out.number("leg", no.leg()));
-                        out.list("legs", rows);
-                    }
-                });
+        List<Part> paid =
+                own.stream().filter(part -> part.money.equals(first.money)).toList();
+        Reversal reversal = new Reversal(
+                first.reversal.id(),
+                paid.stream().mapToLong(part -> part.reversal.amount()).sum(),
+                paid.stream().flatMap(part -> part.reversal.newest().stream()).toList());
+        Transfer shown = first.transfer
+                .with(paid.stream().mapToLong(part -> part.transfer.amount()).sum())
+                .with(head.transfer.note());
+        List<Document> rows = legs.stream()
+                .filter(part -> part.isShownTo(reader))
+                .map(Part::document)
+                .toList();
+        return WalletDocuments.transfer(shown, status.name(), first.money, moment, reversal, out -> {
+            failure.ifPresent(no -> out.text("code", no.denial().why().code()));
+            if (isGroup) {
+                failure.ifPresent(no -> out.number("leg", no.leg()));
+                out.list("legs", rows);
+            }
+        });
     }
 
     /** The transaction that an event begins or ends; empty for a transfer that was not refused. */
@@ -191,15 +180,13 @@ public record Transaction(
         }
         if (event instanceof TransferEvent transfer) {
             return refusal(transfer)
-                    .map(
-                            why ->
-                                    single(
-                                            transfer.transfer(state).from().name(),
-                                            transfer.transfer(state),
-                                            Optional.of(why),
-                                            false,
-                                            state,
-                                            moment));
+                    .map(why -> single(
+                            transfer.transfer(state).from().name(),
+                            transfer.transfer(state),
+                            Optional.of(why),
+                            false,
+                            state,
+                            moment));
         }
         return ofCapture(event, state, moment);
     }
@@ -245,7 +232,9 @@ public record Transaction(
 
     /** The parts of {@code movements}. */
     static List<Part> parts(List<Movement> movements, Wallets state) {
-        return movements.stream().map(one -> Part.of(one.transfer(), one.leg(), state)).toList();
+        return movements.stream()
+                .map(one -> Part.of(one.transfer(), one.leg(), state))
+                .toList();
     }
 
     private static Transaction ofGroup(GroupEvent event, Wallets state, Moment moment) {
@@ -270,27 +259,18 @@ public record Transaction(
     private static Transaction ofHoldGroup(HoldGroupEvent event, Wallets state, Moment moment) {
         HoldGroup group = event.group();
         Optional<OpenHoldGroup> ended =
-                event instanceof HoldGroupEvent.HoldGroupEnded end
-                        ? Optional.of(end.open())
-                        : Optional.empty();
-        Optional<FailedLeg> failure =
-                event instanceof HoldGroupEvent.HoldGroupRefused refused
-                        ? Optional.of(refused.failure())
-                        : ended.flatMap(OpenHoldGroup::failure);
+                event instanceof HoldGroupEvent.HoldGroupEnded end ? Optional.of(end.open()) : Optional.empty();
+        Optional<FailedLeg> failure = event instanceof HoldGroupEvent.HoldGroupRefused refused
+                ? Optional.of(refused.failure())
+                : ended.flatMap(OpenHoldGroup::failure);
         Status status = status(failure, event instanceof HoldGroupEvent.HoldGroupBegun);
-        List<Part> legs =
-                status == Status.SUCCEEDED
-                        ? parts(Movement.completed(event, state), state)
-                        : group.legs().stream()
-                                .filter(leg -> leg.op() == HoldLeg.Op.TRANSFER)
-                                .map(
-                                        leg ->
-                                                Part.of(
-                                                        leg.transfer(group.id(), group.tenant())
-                                                                .with(group.note()),
-                                                        leg.index(),
-                                                        state))
-                                .toList();
+        List<Part> legs = status == Status.SUCCEEDED
+                ? parts(Movement.completed(event, state), state)
+                : group.legs().stream()
+                        .filter(leg -> leg.op() == HoldLeg.Op.TRANSFER)
+                        .map(leg -> Part.of(
+                                leg.transfer(group.id(), group.tenant()).with(group.note()), leg.index(), state))
+                        .toList();
         Transfer first = event.transfer(state);
         Part head = Part.of(withReceiver(first), 0, state);
         return new Transaction(
@@ -318,53 +298,39 @@ public record Transaction(
                 : transfer;
     }
 
-    private static Optional<Transaction> ofCapture(
-            Event<Wallets> event, Wallets state, Moment moment) {
+    private static Optional<Transaction> ofCapture(Event<Wallets> event, Wallets state, Moment moment) {
         if (event instanceof HoldEvent.HoldCaptured captured) {
             return Optional.of(
-                    single(
-                            captured.hold().id().scope(),
-                            captured.paid(),
-                            Optional.empty(),
-                            false,
-                            state,
-                            moment));
+                    single(captured.hold().id().scope(), captured.paid(), Optional.empty(), false, state, moment));
         }
         if (event instanceof HoldEvent.CaptureRefused refused) {
             Hold hold = refused.hold();
-            long units =
-                    refused.cause().amount().isEmpty()
-                            ? hold.remaining()
-                            : new BigDecimal(refused.cause().amount())
-                                    .movePointRight(state.scaleOf(hold.terms().currency()))
-                                    .longValueExact();
-            return Optional.of(
-                    single(
-                            hold.id().scope(),
-                            refused.cause().payment(hold, units),
-                            Optional.of(refused.denial().why()),
-                            false,
-                            state,
-                            moment));
+            long units = refused.cause().amount().isEmpty()
+                    ? hold.remaining()
+                    : new BigDecimal(refused.cause().amount())
+                            .movePointRight(state.scaleOf(hold.terms().currency()))
+                            .longValueExact();
+            return Optional.of(single(
+                    hold.id().scope(),
+                    refused.cause().payment(hold, units),
+                    Optional.of(refused.denial().why()),
+                    false,
+                    state,
+                    moment));
         }
         if (!(event instanceof CaptureEvent capture)) {
             return Optional.empty();
         }
         Optional<OpenHoldGroup> ended =
-                capture instanceof CaptureEvent.CaptureEnded end
-                        ? Optional.of(end.open())
-                        : Optional.empty();
-        Transfer paid =
-                ended.map(OpenHoldGroup::first)
-                        .orElseGet(() -> ((CaptureEvent.CaptureBegun) capture).paid());
+                capture instanceof CaptureEvent.CaptureEnded end ? Optional.of(end.open()) : Optional.empty();
+        Transfer paid = ended.map(OpenHoldGroup::first).orElseGet(() -> ((CaptureEvent.CaptureBegun) capture).paid());
         HoldCommand.CaptureHold request = capture.request();
-        return Optional.of(
-                single(
-                        request.target().key().scope(),
-                        paid.with(request.note().paidBy(request.target().holdId().words())),
-                        ended.flatMap(OpenHoldGroup::failure).map(no -> no.denial().why()),
-                        ended.isEmpty(),
-                        state,
-                        moment));
+        return Optional.of(single(
+                request.target().key().scope(),
+                paid.with(request.note().paidBy(request.target().holdId().words())),
+                ended.flatMap(OpenHoldGroup::failure).map(no -> no.denial().why()),
+                ended.isEmpty(),
+                state,
+                moment));
     }
 }

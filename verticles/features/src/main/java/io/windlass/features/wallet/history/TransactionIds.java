@@ -61,9 +61,7 @@ final class TransactionIds {
         if (event instanceof GroupEvent group) {
             return Optional.of(group.group().first());
         }
-        return event instanceof HoldEvent hold
-                ? hold.placing().map(PlaceHold::order)
-                : Optional.empty();
+        return event instanceof HoldEvent hold ? hold.placing().map(PlaceHold::order) : Optional.empty();
     }
 
     private static Optional<CommandId> ofHold(Event<Wallets> event) {
@@ -76,9 +74,7 @@ final class TransactionIds {
         if (event instanceof PartTried tried) {
             return Optional.of(tried.cause().part().groupId());
         }
-        return event instanceof HoldGroupEvent group
-                ? Optional.of(group.group().id())
-                : Optional.empty();
+        return event instanceof HoldGroupEvent group ? Optional.of(group.group().id()) : Optional.empty();
     }
 
     private static List<Share> shares(Event<Wallets> event) {

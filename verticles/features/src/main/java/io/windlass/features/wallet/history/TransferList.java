@@ -24,21 +24,17 @@ import java.util.function.IntPredicate;
 public final class TransferList {
     private static final Field<String> ID =
             Field.optionalQuery("transaction_id", WalletFields.TRANSACTION_ID.type(), "t-1");
-    private static final Field<String> STATUS =
-            Field.optionalQuery(
-                    "status",
-                    FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), Function.identity()),
-                    "SUCCEEDED");
+    private static final Field<String> STATUS = Field.optionalQuery(
+            "status", FieldTypes.choice(List.of("SUCCEEDED", "REJECTED"), Function.identity()), "SUCCEEDED");
 
-    public static final List<Field<?>> FIELDS =
-            List.of(
-                    HistoryFields.ACCOUNT,
-                    ID,
-                    STATUS,
-                    HistoryFields.FROM,
-                    HistoryFields.TO,
-                    HistoryFields.LIMIT,
-                    HistoryFields.EVENTS_CURSOR);
+    public static final List<Field<?>> FIELDS = List.of(
+            HistoryFields.ACCOUNT,
+            ID,
+            STATUS,
+            HistoryFields.FROM,
+            HistoryFields.TO,
+            HistoryFields.LIMIT,
+            HistoryFields.EVENTS_CURSOR);
 
     /** A page looks at up to five million events of each partition. */
     private static final int ROUNDS_MAX = 25;
@@ -49,27 +45,21 @@ public final class TransferList {
         long from = request.find(HistoryFields.FROM).orElse(0L);
         long to = request.find(HistoryFields.TO).orElse(Long.MAX_VALUE);
         if (from >= to) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD, HistoryFields.TO.name(), "to must be later than from");
+            return Read.bad(FieldType.INVALID_FIELD, HistoryFields.TO.name(), "to must be later than from");
         }
         Optional<String> account = request.find(HistoryFields.ACCOUNT);
         Optional<Id128> id = request.find(ID).map(text -> CommandId.of(text).value());
         EventSelection wanted =
-                new EventSelection(
-                        Set.of(), names(request.find(STATUS), account.isPresent() && id.isEmpty()));
-        EventPage.Form form =
-                new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
-        return Read.good(
-                new EventPage(
-                        request.tenant(),
-                        EventCursor.of(
-                                request, new EventCursor(EventCut.BEGINNING, Optional.empty())),
-                        HistoryFields.limit(request),
-                        form));
+                new EventSelection(Set.of(), names(request.find(STATUS), account.isPresent() && id.isEmpty()));
+        EventPage.Form form = new Transfers(wanted, account, new EventPage.Search(from, to, id, ROUNDS_MAX));
+        return Read.good(new EventPage(
+                request.tenant(),
+                EventCursor.of(request, new EventCursor(EventCut.BEGINNING, Optional.empty())),
+                HistoryFields.limit(request),
+                form));
     }
 
-    private record Transfers(
-            EventSelection wanted, Optional<String> account, EventPage.Search search)
+    private record Transfers(EventSelection wanted, Optional<String> account, EventPage.Search search)
             implements EventPage.Form {
         @Override
         public String list() {
@@ -100,19 +90,13 @@ public final class TransferList {
             return Set.of(EventNames.TRANSFER_SUCCEEDED, EventNames.TRANSFER_REJECTED);
         }
         return Set.of(
-                status.equals(Optional.of("REJECTED"))
-                        ? EventNames.TRANSFER_REJECTED
-                        : EventNames.TRANSFER_SUCCEEDED);
+                status.equals(Optional.of("REJECTED")) ? EventNames.TRANSFER_REJECTED : EventNames.TRANSFER_SUCCEEDED);
     }
 
     private static EventRow row(BusinessEvent event, Moment moment) {
-        return new EventRow(
-                Optional.of(event.tenant()),
-                moment,
-                false,
-                out -> {
-                    event.data().write(out);
-                    WalletDocuments.moment(out, moment);
-                });
+        return new EventRow(Optional.of(event.tenant()), moment, false, out -> {
+            event.data().write(out);
+            WalletDocuments.moment(out, moment);
+        });
     }
 }

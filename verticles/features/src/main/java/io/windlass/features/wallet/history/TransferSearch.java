@@ -62,9 +62,7 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
         this.single = single;
         this.whole = whole;
         this.matches = new IdMatches<>(wanted, reader, whole.isPresent());
-        this.round =
-                new Round(
-                        wanted::mayBeIn, index -> matches.byId(wanted.scope(), index), this::found);
+        this.round = new Round(wanted::mayBeIn, index -> matches.byId(wanted.scope(), index), this::found);
     }
 
     /** The search of a request with {@link WantedPayment#FIELDS}. */
@@ -95,7 +93,8 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
 
     private Optional<Answer> found() {
         List<IdMatches.Match<T>> all = matches.all();
-        List<IdMatches.Match<T>> moved = all.stream().filter(IdMatches.Match::hasMoved).toList();
+        List<IdMatches.Match<T>> moved =
+                all.stream().filter(IdMatches.Match::hasMoved).toList();
         if (moved.size() > 1) {
             return Optional.of(WantedPayment.SEVERAL_RECEIVERS);
         }
@@ -112,11 +111,10 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
         if (matches.isAmbiguous(claim.get())) {
             return Optional.of(WantedPayment.SEVERAL_HOLDS);
         }
-        return next(
-                new Round(
-                        (index, partitions) -> matches.first() + index == claim.get().partition(),
-                        index -> matches.byClaim(claim.get(), index),
-                        this::found));
+        return next(new Round(
+                (index, partitions) -> matches.first() + index == claim.get().partition(),
+                index -> matches.byClaim(claim.get(), index),
+                this::found));
     }
 
     private Optional<Answer> readLegs(Transaction found) {
@@ -124,22 +122,20 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
             return Optional.of(whole.orElseThrow().apply(found));
         }
         List<Transaction.Part> legs = new ArrayList<>(found.legs());
-        return next(
-                new Round(
-                        (index, partitions) ->
-                                found.confirms().stream()
-                                        .anyMatch(at -> at.partition() == matches.first() + index),
-                        index -> new ReadLegs(found.confirms()).into(legs::addAll),
-                        () -> readReversals(found.with(legs))));
+        return next(new Round(
+                (index, partitions) ->
+                        found.confirms().stream().anyMatch(at -> at.partition() == matches.first() + index),
+                index -> new ReadLegs(found.confirms()).into(legs::addAll),
+                () -> readReversals(found.with(legs))));
     }
 
-    private record ReadLegs(List<Moment> confirms)
-            implements Lookup<Wallets, List<Transaction.Part>> {
+    private record ReadLegs(List<Moment> confirms) implements Lookup<Wallets, List<Transaction.Part>> {
         @Override
-        public Finding<Wallets> ask(
-                Wallets state, Moment now, Consumer<List<Transaction.Part>> found) {
+        public Finding<Wallets> ask(Wallets state, Moment now, Consumer<List<Transaction.Part>> found) {
             return read(
-                    confirms.stream().filter(at -> at.partition() == now.partition()).iterator(),
+                    confirms.stream()
+                            .filter(at -> at.partition() == now.partition())
+                            .iterator(),
                     now,
                     new ArrayList<>(),
                     found);
@@ -156,40 +152,29 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
             long sequence = confirms.next().sequence();
             return sequence > now.sequence()
                     ? new Finding.Found<>(SharedTable.STALE)
-                    : new Finding.Logged<>(
-                            sequence,
-                            (state, event, moment) -> {
-                                legs.addAll(
-                                        Transaction.parts(Movement.completed(event, state), state));
-                                return read(confirms, now, legs, found);
-                            });
+                    : new Finding.Logged<>(sequence, (state, event, moment) -> {
+                        legs.addAll(Transaction.parts(Movement.completed(event, state), state));
+                        return read(confirms, now, legs, found);
+                    });
         }
     }
 
     /** Only the partition that pays the reversals of a leg has their row. */
     private Optional<Answer> readReversals(Transaction found) {
         List<Transaction.Part> legs = new ArrayList<>(found.legs());
-        Consumer<List<Reversal>> keep =
-                reversals -> {
-                    for (int i = 0; i < legs.size(); i++) {
-                        Transaction.Part part = legs.get(i);
-                        if (reversals.get(i).amount() != 0) {
-                            legs.set(
-                                    i,
-                                    new Transaction.Part(
-                                            part.transfer(),
-                                            part.leg(),
-                                            part.money(),
-                                            reversals.get(i)));
-                        }
-                    }
-                };
+        Consumer<List<Reversal>> keep = reversals -> {
+            for (int i = 0; i < legs.size(); i++) {
+                Transaction.Part part = legs.get(i);
+                if (reversals.get(i).amount() != 0) {
+                    legs.set(i, new Transaction.Part(part.transfer(), part.leg(), part.money(), reversals.get(i)));
+                }
+            }
+        };
         ReadReversals read = new ReadReversals(legs.stream().map(found::key).toList());
-        return next(
-                new Round(
-                        (index, partitions) -> true,
-                        index -> read.into(keep),
-                        () -> Optional.of(whole.orElseThrow().apply(found.with(legs)))));
+        return next(new Round(
+                (index, partitions) -> true,
+                index -> read.into(keep),
+                () -> Optional.of(whole.orElseThrow().apply(found.with(legs)))));
     }
 
     private record ReadReversals(List<Id128> keys) implements RowLookup<Wallets, List<Reversal>> {

@@ -52,12 +52,12 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         }
 
         private Stream<Line> used() {
-            return lines.values().stream()
-                    .filter(line -> line.accounts > 0 || line.sum.signum() != 0);
+            return lines.values().stream().filter(line -> line.accounts > 0 || line.sum.signum() != 0);
         }
 
         private Document document() {
-            List<Document> documents = used().<Document>map(line -> line::writePart).toList();
+            List<Document> documents =
+                    used().<Document>map(line -> line::writePart).toList();
             return out -> {
                 out.text("partition", Integer.toString(partition));
                 out.text("position", position());
@@ -67,12 +67,7 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
     }
 
     /** The sums of one currency; they may leave 64 bits, single balances do not. */
-    record Line(
-            Currency currency,
-            BigInteger sum,
-            BigInteger customers,
-            BigInteger transit,
-            long accounts) {
+    record Line(Currency currency, BigInteger sum, BigInteger customers, BigInteger transit, long accounts) {
         private Line plus(Line other) {
             return new Line(
                     currency,
@@ -102,23 +97,19 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
         Map<Integer, Currency> currencies = new HashMap<>();
         cut.forEach(Currency.ROWS, row -> currencies.put(row.number(), row));
         Part part = new Part(moment.partition(), moment.sequence());
-        cut.forEach(
-                AccountRow.ROWS,
-                row -> {
-                    if (row.tenant() == tenant) {
-                        part.addAccount(
-                                currencies.get(row.currency()),
-                                row.kind(),
-                                row.standing().posted());
-                    }
-                });
-        cut.forEach(
-                Transit.ROWS,
-                row -> {
-                    if (row.tenant() == tenant) {
-                        part.addTransit(currencies.get(row.currency()), row.balance());
-                    }
-                });
+        cut.forEach(AccountRow.ROWS, row -> {
+            if (row.tenant() == tenant) {
+                part.addAccount(
+                        currencies.get(row.currency()),
+                        row.kind(),
+                        row.standing().posted());
+            }
+        });
+        cut.forEach(Transit.ROWS, row -> {
+            if (row.tenant() == tenant) {
+                part.addTransit(currencies.get(row.currency()), row.balance());
+            }
+        });
         return part;
     }
 
@@ -132,12 +123,11 @@ public record TrialBalance(int tenant) implements Survey<TrialBalance.Part> {
                 sums.values().stream().<Document>map(line -> line::writeTotal).toList();
         List<Document> documents = parts.stream().map(Part::document).toList();
         String cut = parts.stream().map(Part::position).collect(Collectors.joining(","));
-        return Answer.done(
-                out -> {
-                    out.flag("balanced", balanced);
-                    out.list("partitions", documents);
-                    out.text("cut", cut);
-                    out.list("totals", totals);
-                });
+        return Answer.done(out -> {
+            out.flag("balanced", balanced);
+            out.list("partitions", documents);
+            out.text("cut", cut);
+            out.list("totals", totals);
+        });
     }
 }

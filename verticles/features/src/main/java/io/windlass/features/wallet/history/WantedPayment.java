@@ -23,15 +23,10 @@ import java.util.function.Predicate;
  * @param to chooses among the transfers that format 2 has made under one id of a striped payer
  * @param hold the hold, if a capture is meant
  */
-public record WantedPayment(
-        Request request, String from, CommandId id, Optional<String> to, Optional<String> hold) {
+public record WantedPayment(Request request, String from, CommandId id, Optional<String> to, Optional<String> hold) {
     /** The fields of a read by id. */
-    public static final List<Field<?>> FIELDS =
-            List.of(
-                    WalletFields.TRANSFER_ID,
-                    WalletFields.FROM_QUERY,
-                    WalletFields.TO_QUERY,
-                    WalletFields.CAPTURED_QUERY);
+    public static final List<Field<?>> FIELDS = List.of(
+            WalletFields.TRANSFER_ID, WalletFields.FROM_QUERY, WalletFields.TO_QUERY, WalletFields.CAPTURED_QUERY);
 
     static final Answer NOT_FOUND = Answer.rejected(WalletRejection.TRANSFER_NOT_FOUND);
     static final Answer SEVERAL_RECEIVERS =
@@ -55,7 +50,8 @@ public record WantedPayment(
 
     /** The scope of the id: its hold, or else its payer. */
     Id128 scope() {
-        return hold.map(one -> Hold.Id.of(request.tenant(), from, CommandId.of(one)).scope())
+        return hold.map(one ->
+                        Hold.Id.of(request.tenant(), from, CommandId.of(one)).scope())
                 .orElseGet(this::payer);
     }
 
@@ -72,16 +68,11 @@ public record WantedPayment(
         return isHere.test(from)
                 || (catalog.isStriped(payer())
                         && hold.isEmpty()
-                        && to.map(
-                                        one ->
-                                                isHere.test(one)
-                                                        || catalog.isStriped(
-                                                                Wallets.name(tenant, one)))
+                        && to.map(one -> isHere.test(one) || catalog.isStriped(Wallets.name(tenant, one)))
                                 .orElse(true));
     }
 
     private static Answer invalid(Field<?> field, String why) {
-        return new Malformed(
-                FieldType.INVALID_FIELD, field.name(), why + ": name one with " + field.name());
+        return new Malformed(FieldType.INVALID_FIELD, field.name(), why + ": name one with " + field.name());
     }
 }

@@ -21,8 +21,7 @@ import java.util.List;
  * @param to the account after the event
  */
 @Message(value = 0x01A7, format = Crossings.FORMAT)
-public record BranchPaid(PayBranch cause, Share rest, Posting to)
-        implements WalletEvent, PostingEvent {
+public record BranchPaid(PayBranch cause, Share rest, Posting to) implements WalletEvent, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {
         int coordinator = ChannelAddress.partition(cause.arrival().from());

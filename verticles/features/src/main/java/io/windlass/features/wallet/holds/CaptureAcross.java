@@ -31,13 +31,8 @@ public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int rece
         return capture.named(
                 state,
                 moment,
-                () ->
-                        capture.decide(
-                                state,
-                                moment,
-                                hold ->
-                                        capture.decide(
-                                                state, hold, () -> begin(state, hold, moment))));
+                () -> capture.decide(
+                        state, moment, hold -> capture.decide(state, hold, () -> begin(state, hold, moment))));
     }
 
     private Outcome<Wallets> begin(Wallets state, Hold hold, Moment moment) {
@@ -45,30 +40,22 @@ public record CaptureAcross(HoldCommand.CaptureHold capture, int payer, int rece
         LegRun run = LegRun.trying(state, group.tenant(), group.id(), moment);
         Invariant.hold(run.pay(group.legs()).isEmpty(), "a valid capture fails as a leg");
         return group.backlog(state)
-                .orElseGet(
-                        () ->
-                                Outcome.logged(
-                                        new CaptureEvent.CaptureBegun(
-                                                this,
-                                                run.first(),
-                                                hold.remaining(),
-                                                run.reserved())));
+                .orElseGet(() -> Outcome.logged(
+                        new CaptureEvent.CaptureBegun(this, run.first(), hold.remaining(), run.reserved())));
     }
 
     /** The group that this capture runs as. */
     HoldGroup group() {
         HoldCommand.Target target = capture.target();
-        HoldLeg leg =
-                new HoldLeg(
-                        0,
-                        HoldLeg.Op.CAPTURE,
-                        new HoldLeg.Side(target.from(), payer),
-                        new HoldLeg.Side(capture.to(), receiver),
-                        0,
-                        0,
-                        new HoldLeg.Terms(target.holdId(), 0, capture.amount(), capture.isFinal()));
-        return new HoldGroup(
-                capture.id(), target.tenant(), List.of(leg.with(capture.note())), true);
+        HoldLeg leg = new HoldLeg(
+                0,
+                HoldLeg.Op.CAPTURE,
+                new HoldLeg.Side(target.from(), payer),
+                new HoldLeg.Side(capture.to(), receiver),
+                0,
+                0,
+                new HoldLeg.Terms(target.holdId(), 0, capture.amount(), capture.isFinal()));
+        return new HoldGroup(capture.id(), target.tenant(), List.of(leg.with(capture.note())), true);
     }
 
     @Override

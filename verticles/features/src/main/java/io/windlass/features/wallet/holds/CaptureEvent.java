@@ -27,8 +27,7 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
      *
      * @param before the remainder of the hold before the capture
      */
-    private static Document outcome(
-            HoldCommand.CaptureHold request, Transfer paid, long before, Wallets state) {
+    private static Document outcome(HoldCommand.CaptureHold request, Transfer paid, long before, Wallets state) {
         Currency money = state.currency(paid.currency());
         return out -> {
             out.text("hold_id", request.target().holdId().words());
@@ -55,25 +54,17 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
         public void evolve(Wallets state, Moment moment) {
             OpenHoldGroup.Capture capture =
                     new OpenHoldGroup.Capture(OpenHoldGroup.Wish.of(request()), remaining, 0, 0);
-            OpenHoldGroup.of(
-                            cause.id(),
-                            cause.group(),
-                            paid,
-                            Optional.of(capture),
-                            reserved.owed(),
-                            moment)
+            OpenHoldGroup.of(cause.id(), cause.group(), paid, Optional.of(capture), reserved.owed(), moment)
                     .begin(state, reserved, moment);
         }
 
         @Override
         public Answer answer(Wallets state, Moment moment) {
             Document outcome = outcome(request(), paid, remaining, state);
-            return new Answer.Accepted(
-                    Answer.Success.PENDING,
-                    out -> {
-                        new Begun(paid.id(), moment).write(out);
-                        outcome.write(out);
-                    });
+            return new Answer.Accepted(Answer.Success.PENDING, out -> {
+                new Begun(paid.id(), moment).write(out);
+                outcome.write(out);
+            });
         }
     }
 
@@ -83,8 +74,7 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
      * @param open the capture as it was at its end
      */
     @Message(value = 0x019D, format = Crossings.FORMAT)
-    record CaptureEnded(HearPart cause, OpenHoldGroup open)
-            implements CaptureEvent, EndingEvent<Wallets> {
+    record CaptureEnded(HearPart cause, OpenHoldGroup open) implements CaptureEvent, EndingEvent<Wallets> {
         @Override
         public HoldCommand.CaptureHold request() {
             return open.capture().orElseThrow().wish().request(open.group().note());
@@ -104,19 +94,17 @@ public sealed interface CaptureEvent extends WalletEvent, RecordEvent<Wallets> {
                 String remaining = state.currency(paid.currency()).format(capture.remaining());
                 return request().refusal(failure.get().denial(), remaining, moment);
             }
-            Document settled =
-                    new Settled(
-                            paid.id(),
-                            Settled.shown(state, paid.from().name(), capture.fromBalance()),
-                            Settled.shown(state, paid.to().name(), capture.toBalance()),
-                            moment,
-                            state.scaleOf(paid.currency()));
+            Document settled = new Settled(
+                    paid.id(),
+                    Settled.shown(state, paid.from().name(), capture.fromBalance()),
+                    Settled.shown(state, paid.to().name(), capture.toBalance()),
+                    moment,
+                    state.scaleOf(paid.currency()));
             Document outcome = outcome(request(), paid, capture.remaining(), state);
-            return Answer.done(
-                    out -> {
-                        settled.write(out);
-                        outcome.write(out);
-                    });
+            return Answer.done(out -> {
+                settled.write(out);
+                outcome.write(out);
+            });
         }
 
         @Override

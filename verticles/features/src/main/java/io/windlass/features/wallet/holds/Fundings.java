@@ -49,29 +49,22 @@ public final class Fundings {
         }
         List<List<Hold>> found = new ArrayList<>();
         Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
-        wanted.forEach(
-                (partition, ids) -> {
-                    List<Hold> own = new ArrayList<>();
-                    found.add(own);
-                    questions.put(partition, new FindHolds(ids).into(own::addAll));
-                });
-        return new Plan.Ask<>(
-                questions,
-                Plan.ifAccepted(
-                        () -> {
-                            found.stream()
-                                    .flatMap(List::stream)
-                                    .forEach(hold -> holds.put(hold.id(), hold));
-                            List<HoldLeg> all = new ArrayList<>();
-                            for (HoldLeg leg : legs) {
-                                all.add(
-                                        credit(leg)
-                                                .filter(credit -> isSpent(leg, credit))
-                                                .map(leg::with)
-                                                .orElse(leg));
-                            }
-                            return then.apply(List.copyOf(all));
-                        }));
+        wanted.forEach((partition, ids) -> {
+            List<Hold> own = new ArrayList<>();
+            found.add(own);
+            questions.put(partition, new FindHolds(ids).into(own::addAll));
+        });
+        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
+            found.stream().flatMap(List::stream).forEach(hold -> holds.put(hold.id(), hold));
+            List<HoldLeg> all = new ArrayList<>();
+            for (HoldLeg leg : legs) {
+                all.add(credit(leg)
+                        .filter(credit -> isSpent(leg, credit))
+                        .map(leg::with)
+                        .orElse(leg));
+            }
+            return then.apply(List.copyOf(all));
+        }));
     }
 
     private record FindHolds(List<Hold.Id> ids) implements RowLookup<Wallets, List<Hold>> {
@@ -79,12 +72,7 @@ public final class Fundings {
         public List<Hold> read(Wallets state, Moment now) {
             Holds holds = Holds.of(state);
             return ids.stream()
-                    .flatMap(
-                            id ->
-                                    holds
-                                            .find(id)
-                                            .or(() -> holds.claimOf(id).map(HoldClaim::hold))
-                                            .stream())
+                    .flatMap(id -> holds.find(id).or(() -> holds.claimOf(id).map(HoldClaim::hold)).stream())
                     .toList();
         }
     }
@@ -100,12 +88,10 @@ public final class Fundings {
     private Optional<HoldLeg.Funding> credit(HoldLeg leg) {
         Hold.Id id = leg.holdKey(tenant);
         return switch (leg.op()) {
-            case TRANSFER ->
-                    Optional.of(new HoldLeg.Funding(leg.to(), leg.amount(), leg.currency(), false));
+            case TRANSFER -> Optional.of(new HoldLeg.Funding(leg.to(), leg.amount(), leg.currency(), false));
             case CAPTURE -> Optional.ofNullable(holds.get(id)).flatMap(hold -> capture(leg, hold));
             case HOLD -> {
-                Hold placed =
-                        Hold.of(leg.transfer(leg.terms().holdId(), tenant), 0, new Moment(0, 0, 0));
+                Hold placed = Hold.of(leg.transfer(leg.terms().holdId(), tenant), 0, new Moment(0, 0, 0));
                 holds.put(id, placed.in(leg.to().partition()));
                 yield Optional.empty();
             }
@@ -118,29 +104,20 @@ public final class Fundings {
 
     private Optional<HoldLeg.Funding> capture(HoldLeg leg, Hold hold) {
         int currency = hold.terms().currency();
-        Optional<Long> amount =
-                leg.terms().part().isEmpty()
-                        ? Optional.of(hold.remaining())
-                        : catalog.byCode().values().stream()
-                                .filter(money -> money.number() == currency)
-                                .findAny()
-                                .map(
-                                        money ->
-                                                Amounts.positive(
-                                                                        "amount",
-                                                                        leg.terms().part(),
-                                                                        money)
-                                                                instanceof Read.Good<Long> good
-                                                        ? good.value()
-                                                        : 0L);
+        Optional<Long> amount = leg.terms().part().isEmpty()
+                ? Optional.of(hold.remaining())
+                : catalog.byCode().values().stream()
+                        .filter(money -> money.number() == currency)
+                        .findAny()
+                        .map(money ->
+                                Amounts.positive("amount", leg.terms().part(), money) instanceof Read.Good<Long> good
+                                        ? good.value()
+                                        : 0L);
         if (amount.filter(units -> units > 0 && units <= hold.remaining()).isEmpty()) {
             return Optional.empty();
         }
         holds.put(hold.id(), hold.less(amount.get(), 0));
-        HoldLeg.Side to =
-                hold.hasReceiver()
-                        ? new HoldLeg.Side(hold.terms().to(), hold.partition())
-                        : leg.to();
+        HoldLeg.Side to = hold.hasReceiver() ? new HoldLeg.Side(hold.terms().to(), hold.partition()) : leg.to();
         return Optional.of(new HoldLeg.Funding(to, amount.get(), currency, hold.hasReceiver()));
     }
 }

@@ -18,15 +18,8 @@ import java.util.List;
  * @param groupId the client-chosen id, for statements
  * @param triedNanos the time of the try, from which new holds count their lifetime; 0 before it
  */
-public record GroupPart(
-        Id id,
-        OpenGroup.Id group,
-        int tenant,
-        CommandId groupId,
-        List<HoldLeg> legs,
-        long triedNanos) {
-    public static final RecordTable<Id, GroupPart> ROWS =
-            RecordTable.of("group-parts", Id.class, GroupPart.class);
+public record GroupPart(Id id, OpenGroup.Id group, int tenant, CommandId groupId, List<HoldLeg> legs, long triedNanos) {
+    public static final RecordTable<Id, GroupPart> ROWS = RecordTable.of("group-parts", Id.class, GroupPart.class);
 
     /**
      * Identifies a part. The id of a group would not do: a striped payer can use it once in each
@@ -57,23 +50,14 @@ public record GroupPart(
         return legs.stream()
                 .filter(leg -> id.isReceiving && leg.op() == HoldLeg.Op.HOLD)
                 .map(leg -> leg.transfer(leg.terms().holdId(), tenant))
-                .map(
-                        order ->
-                                new Branch(
-                                        OpenGroup.Id.of(order),
-                                        List.of(Share.taken(0, order, Leg.HERE)),
-                                        false))
+                .map(order -> new Branch(OpenGroup.Id.of(order), List.of(Share.taken(0, order, Leg.HERE)), false))
                 .toList();
     }
 
     /** The holds that the try has claimed. */
     List<Hold.Id> claims() {
         return legs.stream()
-                .filter(
-                        leg ->
-                                !id.isReceiving
-                                        && leg.op() != HoldLeg.Op.TRANSFER
-                                        && !leg.funds(id.partition))
+                .filter(leg -> !id.isReceiving && leg.op() != HoldLeg.Op.TRANSFER && !leg.funds(id.partition))
                 .map(leg -> leg.holdKey(tenant))
                 .distinct()
                 .toList();

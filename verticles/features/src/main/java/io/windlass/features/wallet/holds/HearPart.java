@@ -34,8 +34,7 @@ public record HearPart(
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
-        Optional<OpenHoldGroup> found =
-                Holds.of(state).holdGroup(group).filter(open -> open.awaits(part));
+        Optional<OpenHoldGroup> found = Holds.of(state).holdGroup(group).filter(open -> open.awaits(part));
         if (found.isEmpty()) {
             return ChannelCommand.early("the group that this is of");
         }

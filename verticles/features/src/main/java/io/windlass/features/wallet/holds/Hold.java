@@ -22,8 +22,7 @@ import io.windlass.kernel.rule.Moment;
  * @param remaining the amount that can still be captured
  * @param partition the receiver's partition, or {@link Leg#HERE} if it is the payer's
  */
-public record Hold(
-        Id id, Terms terms, long expiresAtNanos, long captured, long remaining, int partition) {
+public record Hold(Id id, Terms terms, long expiresAtNanos, long captured, long remaining, int partition) {
     public static final RecordTable<Id, Hold> ROWS = RecordTable.of("holds", Id.class, Hold.class);
 
     /** The expiry time of a hold that never expires. */
@@ -45,8 +44,7 @@ public record Hold(
 
         /** The place of a hold in lists: 31 bits of its account, then 32 of its id. */
         public long order() {
-            return first(account)
-                    | Hashes.mix(hold.high() ^ Hashes.mix(hold.low())) >>> Integer.SIZE;
+            return first(account) | Hashes.mix(hold.high() ^ Hashes.mix(hold.low())) >>> Integer.SIZE;
         }
 
         /** The lowest {@link #order} of an account's holds. */
@@ -64,7 +62,8 @@ public record Hold(
          * end of the hold, so clients may not use it.
          */
         public Id128 scope() {
-            return Hashes.sha256Of128(new Sink(ID_BYTES).u128(account).u128(hold).toBytes());
+            return Hashes.sha256Of128(
+                    new Sink(ID_BYTES).u128(account).u128(hold).toBytes());
         }
     }
 
@@ -78,8 +77,7 @@ public record Hold(
      * @param amount minor units
      * @param currency number of the currency
      */
-    public record Terms(
-            int tenant, CommandId holdId, String from, String to, long amount, int currency) {}
+    public record Terms(int tenant, CommandId holdId, String from, String to, long amount, int currency) {}
 
     /** The state of a hold. */
     public enum Status implements StoredCode {
@@ -153,7 +151,6 @@ public record Hold(
 
     /** Returns a copy after capturing {@code paid} and releasing {@code released}. */
     Hold less(long paid, long released) {
-        return new Hold(
-                id, terms, expiresAtNanos, captured + paid, remaining - paid - released, partition);
+        return new Hold(id, terms, expiresAtNanos, captured + paid, remaining - paid - released, partition);
     }
 }

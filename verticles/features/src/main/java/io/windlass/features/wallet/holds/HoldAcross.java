@@ -52,8 +52,7 @@ public record HoldAcross(PlaceHold hold, int partition, boolean isAwaited)
         if (order.to().text().isEmpty()) {
             return refuse(new Denial(WalletRejection.DESTINATION_NOT_FOUND, 0));
         }
-        Optional<WalletRejection> no =
-                Transfer.refusalToHold(source, order.amount(), order.currency());
+        Optional<WalletRejection> no = Transfer.refusalToHold(source, order.amount(), order.currency());
         if (no.isPresent()) {
             return refuse(Denial.of(no.get(), source));
         }

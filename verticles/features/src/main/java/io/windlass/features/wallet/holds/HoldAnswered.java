@@ -63,8 +63,7 @@ record HoldAnswered(HearBranch cause, HoldAcross wanted, List<Posting> postings,
 
     private Hold hold(Moment moment) {
         Moment begun = new Moment(moment.partition(), moment.sequence(), begunNanos);
-        return Hold.of(wanted.hold().order(), wanted.hold().seconds(), begun)
-                .in(wanted.partition());
+        return Hold.of(wanted.hold().order(), wanted.hold().seconds(), begun).in(wanted.partition());
     }
 
     @Override

@@ -70,8 +70,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
     }
 
     /** Leaves a new id and a hold that exists and has not expired to {@code rule}. */
-    default Outcome<Wallets> decide(
-            Wallets state, Moment moment, Function<Hold, Outcome<Wallets>> rule) {
+    default Outcome<Wallets> decide(Wallets state, Moment moment, Function<Hold, Outcome<Wallets>> rule) {
         if (id().isInFuture(moment.timeNanos())) {
             return Transfer.inFuture();
         }
@@ -94,35 +93,29 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
         if (hold.isEmpty()) {
             WalletRejection why = Holds.of(state).absence(key);
             return why == WalletRejection.HOLD_IN_USE
-                    ? Outcome.answered(
-                            new Unavailable(
-                                    Unavailable.Reason.OVERLOADED,
-                                    "the hold waits for another partition:"
-                                            + " send the same request again later"))
+                    ? Outcome.answered(new Unavailable(
+                            Unavailable.Reason.OVERLOADED,
+                            "the hold waits for another partition:" + " send the same request again later"))
                     : WalletCommand.refused(why);
         }
         if (hold.get().isOver(moment)) {
             return WalletCommand.refused(WalletRejection.HOLD_EXPIRED);
         }
         Optional<Unavailable> full =
-                hold.filter(Hold::isAcross)
-                        .flatMap(one -> Crossings.refusal(state.channels(), one.partition()));
+                hold.filter(Hold::isAcross).flatMap(one -> Crossings.refusal(state.channels(), one.partition()));
         return full.map(Outcome::<Wallets>answered).orElseGet(() -> rule.apply(hold.get()));
     }
 
     @Override
     default long touch(Wallets state) {
         Hold.Id key = target().key();
-        return state.needId(key.scope(), id().value())
-                ^ Holds.of(state).needEnd(key)
-                ^ state.touchName(key.account());
+        return state.needId(key.scope(), id().value()) ^ Holds.of(state).needEnd(key) ^ state.touchName(key.account());
     }
 
     @Override
     default Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
         Differences differs = new Differences();
-        Command<Wallets> cause =
-                first instanceof CaptureEvent event ? event.request() : first.cause(state);
+        Command<Wallets> cause = first instanceof CaptureEvent event ? event.request() : first.cause(state);
         if (cause instanceof HoldCommand other && getClass() == other.getClass()) {
             compare(other, differs);
         } else {
@@ -133,9 +126,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
 
     /** The fields that identify this request in a problem response. */
     default Document instance() {
-        return out ->
-                WalletDocuments.instance(
-                        out, HoldEvent.HOLDS, target().holdId(), target().from(), id());
+        return out -> WalletDocuments.instance(out, HoldEvent.HOLDS, target().holdId(), target().from(), id());
     }
 
     /**
@@ -150,13 +141,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
      */
     @Message(value = 0x0111, format = 2)
     record CaptureHold(
-            Target target,
-            CommandId id,
-            String to,
-            String amount,
-            boolean isFinal,
-            boolean isAcross,
-            Note note)
+            Target target, CommandId id, String to, String amount, boolean isFinal, boolean isAcross, Note note)
             implements HoldCommand {
         private static final int NOTED = 2;
 
@@ -174,11 +159,7 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
         }
 
         static CaptureHold read(Source source) {
-            Target target =
-                    new Target(
-                            source.u32(),
-                            source.text(),
-                            new CommandId(source.u128(), source.text()));
+            Target target = new Target(source.u32(), source.text(), new CommandId(source.u128(), source.text()));
             CommandId id = new CommandId(source.u128(), source.text());
             String to = source.text();
             String amount = source.text();
@@ -218,23 +199,15 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
          */
         Outcome<Wallets> named(Wallets state, Moment moment, Supplier<Outcome<Wallets>> capture) {
             Hold.Id hold = target.key();
-            IdClaim claim =
-                    new IdClaim(hold.account(), id.value(), hold.scope(), moment.partition());
-            return note.hasDetails()
-                    ? ClaimIds.ofCapture(claim, state).before(state, capture)
-                    : capture.get();
+            IdClaim claim = new IdClaim(hold.account(), id.value(), hold.scope(), moment.partition());
+            return note.hasDetails() ? ClaimIds.ofCapture(claim, state).before(state, capture) : capture.get();
         }
 
         /** The payment of {@code units} from {@code hold}. */
         public Transfer payment(Hold hold, long units) {
             Hold.Terms terms = hold.terms();
             return Transfer.of(
-                            id,
-                            terms.tenant(),
-                            terms.from(),
-                            to.isEmpty() ? terms.to() : to,
-                            units,
-                            terms.currency())
+                            id, terms.tenant(), terms.from(), to.isEmpty() ? terms.to() : to, units, terms.currency())
                     .with(note.paidBy(terms.holdId().words()));
         }
 
@@ -257,17 +230,13 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
             }
             Currency currency = state.currency(hold.terms().currency());
             Read<Long> read =
-                    amount.isEmpty()
-                            ? Read.good(hold.remaining())
-                            : Amounts.positive("amount", amount, currency);
+                    amount.isEmpty() ? Read.good(hold.remaining()) : Amounts.positive("amount", amount, currency);
             if (read instanceof Read.Bad<Long> bad) {
                 return Outcome.answered(bad.why());
             }
             long units = ((Read.Good<Long>) read).value();
             boolean isElsewhere =
-                    isAcross
-                            && !hold.hasReceiver()
-                            && !state.stripes().has(Wallets.name(target.tenant(), to));
+                    isAcross && !hold.hasReceiver() && !state.stripes().has(Wallets.name(target.tenant(), to));
             AccountView destination = state.credited();
             Optional<WalletRejection> no =
                     isElsewhere ? Optional.empty() : refusalToTake(state, hold, units, destination);
@@ -283,47 +252,36 @@ public sealed interface HoldCommand extends WalletCommand, IdempotentCommand<Wal
 
         /** The answer to this capture if it was refused and left {@code remaining} in the hold. */
         Answer refusal(Denial denial, String remaining, Moment moment) {
-            Document members =
-                    out -> {
-                        instance().write(out);
-                        out.text("remaining", remaining);
-                    };
+            Document members = out -> {
+                instance().write(out);
+                out.text("remaining", remaining);
+            };
             return Answer.rejected(denial.why(), new Refusal(members, moment));
         }
 
-        private Outcome<Wallets> pay(
-                Wallets state, Hold hold, long units, AccountView destination) {
+        private Outcome<Wallets> pay(Wallets state, Hold hold, long units, AccountView destination) {
             AccountView source = state.debited();
             state.view(hold.id().account(), source);
             long released = isFinal ? hold.remaining() - units : 0;
             long freed = units + released;
-            return Outcome.logged(
-                    new HoldEvent.HoldCaptured(
-                            this,
-                            hold.less(units, released),
-                            units,
-                            released,
-                            Posting.of(state, source, -units, -freed, 0),
-                            hold.isAcross()
-                                    ? Optional.empty()
-                                    : Optional.of(
-                                            Posting.of(
-                                                    state,
-                                                    destination,
-                                                    units,
-                                                    0,
-                                                    hold.hasReceiver() ? -freed : 0))));
+            return Outcome.logged(new HoldEvent.HoldCaptured(
+                    this,
+                    hold.less(units, released),
+                    units,
+                    released,
+                    Posting.of(state, source, -units, -freed, 0),
+                    hold.isAcross()
+                            ? Optional.empty()
+                            : Optional.of(Posting.of(state, destination, units, 0, hold.hasReceiver() ? -freed : 0))));
         }
 
         /** A receiver named by the hold is paid whatever state its account is in. */
-        private Optional<WalletRejection> refusalToTake(
-                Wallets state, Hold hold, long units, AccountView destination) {
+        private Optional<WalletRejection> refusalToTake(Wallets state, Hold hold, long units, AccountView destination) {
             String receiver = hold.hasReceiver() ? hold.terms().to() : to;
             if (!to.isEmpty() && !to.equals(receiver)) {
                 return Optional.of(WalletRejection.HOLD_FOR_ANOTHER_ACCOUNT);
             }
-            if (!hold.isAcross()
-                    && !state.view(Wallets.name(target.tenant(), receiver), destination)) {
+            if (!hold.isAcross() && !state.view(Wallets.name(target.tenant(), receiver), destination)) {
                 return Optional.of(WalletRejection.DESTINATION_NOT_FOUND);
             }
             return hold.hasReceiver()

@@ -19,8 +19,7 @@ import java.util.Optional;
  * @param money its currency
  * @param moment the position and time of that state
  */
-public record HoldDocument(
-        Hold hold, Hold.Status status, Optional<WalletRejection> why, Currency money, Moment moment)
+public record HoldDocument(Hold hold, Hold.Status status, Optional<WalletRejection> why, Currency money, Moment moment)
         implements Document {
     public static HoldDocument of(Hold hold, Hold.Status status, Wallets state, Moment moment) {
         Currency money = state.currency(hold.terms().currency());

@@ -128,12 +128,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
      */
     @Message(value = 0x0192, format = Crossings.FORMAT)
     record HoldCaptured(
-            HoldCommand.CaptureHold cause,
-            Hold hold,
-            long amount,
-            long released,
-            Posting from,
-            Optional<Posting> to)
+            HoldCommand.CaptureHold cause, Hold hold, long amount, long released, Posting from, Optional<Posting> to)
             implements HoldEvent {
         /** The payment. */
         public Transfer paid() {
@@ -144,10 +139,9 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         public void evolve(Wallets state, Moment moment) {
             postings().forEach(posting -> state.post(posting, moment.sequence()));
             Holds.of(state).put(hold, Hold.Status.CAPTURED, moment);
-            List<Share> credit =
-                    cause.note().hasDetails()
-                            ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))
-                            : List.of();
+            List<Share> credit = cause.note().hasDetails()
+                    ? List.of(Share.taken(0, paid(), Leg.HERE).with(cause.note()))
+                    : List.of();
             Holds.of(state).tell(hold, amount, released, credit, moment);
             decide(state, cause, moment);
         }
@@ -156,24 +150,19 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         public Answer answer(Wallets state, Moment moment) {
             Currency money = state.currency(hold.terms().currency());
             boolean isFromStripe = state.stripes().has(hold.id().account());
-            Optional<Posting> shown =
-                    to.filter(account -> !state.stripes().has(state.nameOf(account.handle())));
-            return Answer.done(
-                    out -> {
-                        out.text("status", "SUCCEEDED");
-                        out.text("transaction_id", cause.id().words());
-                        WalletDocuments.moment(out, moment);
-                        if (!isFromStripe) {
-                            out.text("from_balance", money.format(from.posted()));
-                        }
-                        shown.ifPresent(
-                                account ->
-                                        out.textForReaders(
-                                                "to_balance", money.format(account.posted())));
-                        out.text("hold_id", hold.terms().holdId().words());
-                        out.text("amount", money.format(amount));
-                        out.text("remaining", money.format(hold.remaining()));
-                    });
+            Optional<Posting> shown = to.filter(account -> !state.stripes().has(state.nameOf(account.handle())));
+            return Answer.done(out -> {
+                out.text("status", "SUCCEEDED");
+                out.text("transaction_id", cause.id().words());
+                WalletDocuments.moment(out, moment);
+                if (!isFromStripe) {
+                    out.text("from_balance", money.format(from.posted()));
+                }
+                shown.ifPresent(account -> out.textForReaders("to_balance", money.format(account.posted())));
+                out.text("hold_id", hold.terms().holdId().words());
+                out.text("amount", money.format(amount));
+                out.text("remaining", money.format(hold.remaining()));
+            });
         }
 
         @Override
@@ -195,8 +184,7 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
      * @param denial the reason for the refusal
      */
     @Message(value = 0x0193, format = Crossings.FORMAT)
-    record CaptureRefused(HoldCommand.CaptureHold cause, Hold hold, Denial denial)
-            implements HoldEvent {
+    record CaptureRefused(HoldCommand.CaptureHold cause, Hold hold, Denial denial) implements HoldEvent {
         @Override
         public void evolve(Wallets state, Moment moment) {
             decide(state, cause, moment);
@@ -278,11 +266,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
     }
 
     private static void decide(Wallets state, HoldCommand command, Moment moment) {
-        state.decide(
-                new DecidedId(
-                        command.target().key().scope(),
-                        command.id().value(),
-                        moment.sequence(),
-                        0));
+        state.decide(new DecidedId(command.target().key().scope(), command.id().value(), moment.sequence(), 0));
     }
 }

@@ -103,10 +103,9 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
             if (leg.terms().holdId().isInFuture(moment.timeNanos())) {
                 return Transfer.inFuture();
             }
-            Optional<Outcome<Wallets>> early =
-                    leg.amount() == 0
-                            ? Optional.empty()
-                            : leg.transfer(id, tenant).decideShape(state, moment);
+            Optional<Outcome<Wallets>> early = leg.amount() == 0
+                    ? Optional.empty()
+                    : leg.transfer(id, tenant).decideShape(state, moment);
             if (early.isPresent()) {
                 return early.get();
             }
@@ -117,20 +116,16 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         return routedBy()
                 .flatMap(leg -> state.stripes().misrouted(leg, moment))
                 .or(() -> first().recall(state))
-                .orElseGet(
-                        () -> claims(state, moment).before(state, () -> decideNew(state, moment)));
+                .orElseGet(() -> claims(state, moment).before(state, () -> decideNew(state, moment)));
     }
 
     /** The payers that the id counts for: all but those that place a hold under it. */
     public List<HoldLeg.Side> payers() {
-        List<String> holders =
-                legs.stream()
-                        .filter(
-                                leg ->
-                                        leg.op() == HoldLeg.Op.HOLD
-                                                && leg.terms().holdId().value().equals(id.value()))
-                        .map(leg -> leg.from().account())
-                        .toList();
+        List<String> holders = legs.stream()
+                .filter(leg -> leg.op() == HoldLeg.Op.HOLD
+                        && leg.terms().holdId().value().equals(id.value()))
+                .map(leg -> leg.from().account())
+                .toList();
         return legs.stream()
                 .map(HoldLeg::from)
                 .filter(payer -> !holders.contains(payer.account()))
@@ -143,13 +138,11 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
         return ClaimIds.ofGroup(
                 first(),
                 payers().stream()
-                        .filter(
-                                payer ->
-                                        state.stripes()
-                                                .isHome(
-                                                        Wallets.name(tenant, payer.account()),
-                                                        payer.partition() == coordinator(),
-                                                        moment))
+                        .filter(payer -> state.stripes()
+                                .isHome(
+                                        Wallets.name(tenant, payer.account()),
+                                        payer.partition() == coordinator(),
+                                        moment))
                         .map(payer -> Wallets.name(tenant, payer.account())),
                 moment);
     }
@@ -169,11 +162,7 @@ public record HoldGroup(CommandId id, int tenant, List<HoldLeg> legs, boolean is
             return GroupTransfer.tooLong();
         }
         return backlog(state)
-                .orElseGet(
-                        () ->
-                                Outcome.logged(
-                                        new HoldGroupEvent.HoldGroupBegun(
-                                                this, run.first(), run.reserved())));
+                .orElseGet(() -> Outcome.logged(new HoldGroupEvent.HoldGroupBegun(this, run.first(), run.reserved())));
     }
 
     /** Refuses the group for now if the channel to one of its partitions is full. */

@@ -48,22 +48,15 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
         return List.of();
     }
 
-    private static Answer refusal(
-            HoldGroup group, FailedLeg failure, Wallets state, Moment moment) {
-        Document instance =
-                out -> {
-                    group.instance().write(out);
-                    out.number("leg", failure.leg());
-                };
+    private static Answer refusal(HoldGroup group, FailedLeg failure, Wallets state, Moment moment) {
+        Document instance = out -> {
+            group.instance().write(out);
+            out.number("leg", failure.leg());
+        };
         HoldLeg leg = group.legs().get(failure.leg());
         return leg.amount() == 0
                 ? Answer.rejected(failure.denial().why(), new Refusal(instance, moment))
-                : Refusal.of(
-                        instance,
-                        leg.transfer(group.id(), group.tenant()),
-                        failure.denial(),
-                        state,
-                        moment);
+                : Refusal.of(instance, leg.transfer(group.id(), group.tenant()), failure.denial(), state, moment);
     }
 
     /** All legs of a group took effect in one event. */
@@ -130,8 +123,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
      * @param first the first leg with its amount
      */
     @Message(value = 0x01AA, format = Crossings.FORMAT)
-    record HoldGroupBegun(HoldGroup cause, Transfer first, LegsReserved reserved)
-            implements HoldGroupEvent {
+    record HoldGroupBegun(HoldGroup cause, Transfer first, LegsReserved reserved) implements HoldGroupEvent {
         @Override
         public HoldGroup group() {
             return cause;
@@ -139,13 +131,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
 
         @Override
         public void evolve(Wallets state, Moment moment) {
-            OpenHoldGroup.of(
-                            OpenGroup.Id.of(first),
-                            cause,
-                            first,
-                            Optional.empty(),
-                            reserved.owed(),
-                            moment)
+            OpenHoldGroup.of(OpenGroup.Id.of(first), cause, first, Optional.empty(), reserved.owed(), moment)
                     .begin(state, reserved, moment);
         }
 
@@ -171,8 +157,7 @@ public sealed interface HoldGroupEvent extends TransferEvent, RecordEvent<Wallet
      * @param open the group as it was at its end
      */
     @Message(value = 0x01AB, format = Crossings.FORMAT)
-    record HoldGroupEnded(HearPart cause, OpenHoldGroup open)
-            implements HoldGroupEvent, EndingEvent<Wallets> {
+    record HoldGroupEnded(HearPart cause, OpenHoldGroup open) implements HoldGroupEvent, EndingEvent<Wallets> {
         @Override
         public HoldGroup group() {
             return open.group();

@@ -109,16 +109,7 @@ public record HoldLeg(
     /** Returns a copy with its accounts in these partitions. */
     public HoldLeg in(int payer, int receiver) {
         Side newFrom = new Side(from.account, payer);
-        return new HoldLeg(
-                index,
-                op,
-                newFrom,
-                new Side(to.account, receiver),
-                amount,
-                currency,
-                terms,
-                note,
-                funding);
+        return new HoldLeg(index, op, newFrom, new Side(to.account, receiver), amount, currency, terms, note, funding);
     }
 
     /** Returns a copy with the amount that the payer's partition has found. */
@@ -143,10 +134,9 @@ public record HoldLeg(
 
     /** Returns a copy that equals every other spelling of the same request. */
     HoldLeg normalized() {
-        String part =
-                terms.part.isEmpty()
-                        ? ""
-                        : new BigDecimal(terms.part).stripTrailingZeros().toPlainString();
+        String part = terms.part.isEmpty()
+                ? ""
+                : new BigDecimal(terms.part).stripTrailingZeros().toPlainString();
         Terms same = new Terms(terms.holdId, terms.seconds, part, terms.isFinal);
         return new HoldLeg(index, op, from, to, amount, currency, same).in(Leg.HERE, Leg.HERE);
     }
@@ -177,20 +167,15 @@ public record HoldLeg(
         sink.u64(amount).u16(currency).u128(terms.holdId.value()).text(terms.holdId.text());
         sink.u64(terms.seconds)
                 .text(terms.part)
-                .u8(
-                        (terms.isFinal ? FINAL : 0)
-                                | (note.isEmpty() ? 0 : NOTED)
-                                | (funding.isPresent() ? FUNDS : 0));
+                .u8((terms.isFinal ? FINAL : 0) | (note.isEmpty() ? 0 : NOTED) | (funding.isPresent() ? FUNDS : 0));
         if (!note.isEmpty()) {
             note.write(sink);
         }
-        funding.ifPresent(
-                credit ->
-                        sink.text(credit.to.account)
-                                .u32(credit.to.partition)
-                                .u64(credit.amount)
-                                .u16(credit.currency)
-                                .u8(credit.isIncoming ? 1 : 0));
+        funding.ifPresent(credit -> sink.text(credit.to.account)
+                .u32(credit.to.partition)
+                .u64(credit.amount)
+                .u16(credit.currency)
+                .u8(credit.isIncoming ? 1 : 0));
     }
 
     static HoldLeg read(Source source) {
@@ -215,12 +200,7 @@ public record HoldLeg(
                 (flags & NOTED) == 0 ? Note.NONE : Note.read(source),
                 (flags & FUNDS) == 0
                         ? Optional.empty()
-                        : Optional.of(
-                                new Funding(
-                                        side(source),
-                                        source.u64(),
-                                        source.u16(),
-                                        source.u8() != 0)));
+                        : Optional.of(new Funding(side(source), source.u64(), source.u16(), source.u8() != 0)));
     }
 
     private static Side side(Source source) {

@@ -25,8 +25,7 @@ import java.util.Optional;
  * @param postings the payer's account
  */
 @Message(value = 0x019A, format = Crossings.FORMAT)
-record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postings)
-        implements HoldEvent {
+record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postings) implements HoldEvent {
     @Override
     public Optional<PlaceHold> placing() {
         return Optional.of(cause.hold());
@@ -40,8 +39,7 @@ record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postin
             return;
         }
         postings.forEach(posting -> state.post(posting, moment.sequence()));
-        Holds.of(state)
-                .keep(new TriedHold(cause.id(), moment.sequence(), moment.timeNanos(), cause));
+        Holds.of(state).keep(new TriedHold(cause.id(), moment.sequence(), moment.timeNanos(), cause));
         Share share = Share.taken(0, order, Leg.HERE);
         state.channels()
                 .send(
@@ -54,8 +52,7 @@ record HoldTried(HoldAcross cause, Optional<Denial> denial, List<Posting> postin
     public Answer answer(Wallets state, Moment moment) {
         Transfer order = cause.hold().order();
         return denial.map(no -> Refusal.of(HOLDS, order, no, state, moment))
-                .orElseGet(
-                        () -> new Answer.Accepted(Answer.Success.PENDING, document(state, moment)));
+                .orElseGet(() -> new Answer.Accepted(Answer.Success.PENDING, document(state, moment)));
     }
 
     @Override

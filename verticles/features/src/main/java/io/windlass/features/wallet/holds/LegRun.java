@@ -125,9 +125,8 @@ final class LegRun {
         if (no.isPresent()) {
             return no;
         }
-        Hold hold =
-                Hold.of(order, leg.terms().seconds(), tried)
-                        .in(leg.isAcross() ? leg.to().partition() : Leg.HERE);
+        Hold hold = Hold.of(order, leg.terms().seconds(), tried)
+                .in(leg.isAcross() ? leg.to().partition() : Leg.HERE);
         holds.put(key, HoldChange.none(hold, true));
         created.add(hold);
         balances.add(key.account(), 0, order.amount(), 0);
@@ -144,10 +143,9 @@ final class LegRun {
     private Optional<Denial> end(HoldLeg leg) {
         Hold.Id key = leg.holdKey(tenant);
         if (!holds.containsKey(key)) {
-            Optional<Hold> found =
-                    isChecked
-                            ? Holds.of(state).find(key)
-                            : Holds.of(state).claimOf(key).map(HoldClaim::hold);
+            Optional<Hold> found = isChecked
+                    ? Holds.of(state).find(key)
+                    : Holds.of(state).claimOf(key).map(HoldClaim::hold);
             if (found.isEmpty()) {
                 return deny(Holds.of(state).absence(key));
             }
@@ -191,10 +189,9 @@ final class LegRun {
             return deny(WalletRejection.HOLD_FOR_ANOTHER_ACCOUNT);
         }
         int currency = hold.terms().currency();
-        Read<Long> units =
-                leg.terms().part().isEmpty()
-                        ? Read.good(hold.remaining())
-                        : Amounts.positive("amount", leg.terms().part(), state.currency(currency));
+        Read<Long> units = leg.terms().part().isEmpty()
+                ? Read.good(hold.remaining())
+                : Amounts.positive("amount", leg.terms().part(), state.currency(currency));
         if (units instanceof Read.Bad<Long> bad) {
             return deny(
                     bad.why().code().equals(Amounts.SCALE)
@@ -202,8 +199,7 @@ final class LegRun {
                             : WalletRejection.CAPTURE_EXCEEDS_HOLD);
         }
         long amount = ((Read.Good<Long>) units).value();
-        return capture(
-                leg, before, Transfer.of(id, tenant, hold.terms().from(), to, amount, currency));
+        return capture(leg, before, Transfer.of(id, tenant, hold.terms().from(), to, amount, currency));
     }
 
     /** A receiver that the hold names is paid whatever state its account is in. */
@@ -217,10 +213,9 @@ final class LegRun {
             return deny(WalletRejection.HOLD_IN_USE);
         }
         long freed = leg.terms().isFinal() ? hold.remaining() : amount;
-        Optional<Denial> no =
-                total + freed < 0
-                        ? deny(WalletRejection.BALANCE_OVERFLOW)
-                        : refusal(paid, false, !hold.hasReceiver() && !leg.isAcross());
+        Optional<Denial> no = total + freed < 0
+                ? deny(WalletRejection.BALANCE_OVERFLOW)
+                : refusal(paid, false, !hold.hasReceiver() && !leg.isAcross());
         if (no.isPresent()) {
             return no;
         }
@@ -251,13 +246,7 @@ final class LegRun {
     private Optional<Denial> fund(HoldLeg leg, HoldLeg.Funding credit) {
         long amount = credit.amount();
         Transfer moved =
-                Transfer.of(
-                        id,
-                        tenant,
-                        leg.from().account(),
-                        credit.to().account(),
-                        amount,
-                        credit.currency());
+                Transfer.of(id, tenant, leg.from().account(), credit.to().account(), amount, credit.currency());
         Optional<Denial> no = refusal(moved, false, !credit.isIncoming());
         if (no.isEmpty()) {
             balances.add(moved.to().name(), amount, 0, credit.isIncoming() ? -amount : 0);
@@ -303,10 +292,9 @@ final class LegRun {
      */
     private void debit(HoldLeg leg, Transfer moved, long freed, boolean isBooked) {
         balances.add(moved.from().name(), -moved.amount(), -freed, 0);
-        int other =
-                leg.funding()
-                        .map(credit -> credit.to().partition())
-                        .orElse(isBooked ? leg.to().partition() : Leg.HERE);
+        int other = leg.funding()
+                .map(credit -> credit.to().partition())
+                .orElse(isBooked ? leg.to().partition() : Leg.HERE);
         add(leg, Share.given(leg.index(), moved, other));
     }
 
@@ -362,8 +350,7 @@ final class LegRun {
 
     /** The result of this run as a try. */
     LegsReserved reserved() {
-        return new LegsReserved(
-                balances.reserved(), List.copyOf(created), List.copyOf(claimed), owed());
+        return new LegsReserved(balances.reserved(), List.copyOf(created), List.copyOf(claimed), owed());
     }
 
     /** The effect of this run without a try. */

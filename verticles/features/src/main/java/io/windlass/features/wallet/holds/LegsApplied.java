@@ -31,8 +31,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
      * @param paid the captured amount, minor units
      * @param released the released amount
      */
-    public record HoldChange(
-            Hold hold, Hold.Status status, boolean isNew, long paid, long released) {
+    public record HoldChange(Hold hold, Hold.Status status, boolean isNew, long paid, long released) {
         static HoldChange none(Hold hold, boolean isNew) {
             return new HoldChange(hold, Hold.Status.HELD, isNew, 0, 0);
         }
@@ -74,8 +73,7 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
         for (HoldChange change : holds) {
             Hold hold = change.hold;
             if (change.isNew) {
-                state.decide(
-                        new DecidedId(hold.id().account(), hold.id().hold(), moment.sequence(), 0));
+                state.decide(new DecidedId(hold.id().account(), hold.id().hold(), moment.sequence(), 0));
             }
             Holds.of(state).put(hold, change.status, moment);
             if (change.paid + change.released > 0) {
@@ -87,30 +85,25 @@ public record LegsApplied(List<Posting> postings, List<Share> shares, List<HoldC
     /** The receiver's sides of the captures that a hold sends on by itself. */
     private List<Share> credits(Hold hold) {
         Hold.Terms terms = hold.terms();
-        List<Share> credits =
-                shares.stream()
-                        .filter(
-                                share ->
-                                        share.gives()
-                                                && share.other() == Leg.HERE
-                                                && share.account().equals(hold.id().account())
-                                                && CommandId.of(share.note().holdId())
-                                                        .value()
-                                                        .equals(hold.id().hold()))
-                        .map(
-                                share ->
-                                        Share.taken(
-                                                        share.leg(),
-                                                        Transfer.of(
-                                                                share.id(),
-                                                                terms.tenant(),
-                                                                terms.from(),
-                                                                terms.to(),
-                                                                -share.amount(),
-                                                                terms.currency()),
-                                                        Leg.HERE)
-                                                .with(Note.NONE.paidBy(share.note().holdId())))
-                        .toList();
+        List<Share> credits = shares.stream()
+                .filter(share -> share.gives()
+                        && share.other() == Leg.HERE
+                        && share.account().equals(hold.id().account())
+                        && CommandId.of(share.note().holdId())
+                                .value()
+                                .equals(hold.id().hold()))
+                .map(share -> Share.taken(
+                                share.leg(),
+                                Transfer.of(
+                                        share.id(),
+                                        terms.tenant(),
+                                        terms.from(),
+                                        terms.to(),
+                                        -share.amount(),
+                                        terms.currency()),
+                                Leg.HERE)
+                        .with(Note.NONE.paidBy(share.note().holdId())))
+                .toList();
         return credits.isEmpty() ? credits : Share.noted(credits, shares.get(0).note());
     }
 

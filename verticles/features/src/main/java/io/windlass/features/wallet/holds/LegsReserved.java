@@ -14,8 +14,7 @@ import java.util.List;
  * @param claimed the existing holds that the legs will capture or void
  * @param owed the amounts that receivers in other partitions have yet to reserve
  */
-record LegsReserved(
-        List<Posting> postings, List<Hold> created, List<Hold.Id> claimed, List<Owed> owed) {
+record LegsReserved(List<Posting> postings, List<Hold> created, List<Hold.Id> claimed, List<Owed> owed) {
     /** The result of a try that was refused. */
     static final LegsReserved NONE = new LegsReserved(List.of(), List.of(), List.of(), List.of());
 

@@ -30,11 +30,7 @@ import java.util.stream.Stream;
  * @param capture present if the group stands for a single {@link CaptureAcross}
  */
 public record OpenHoldGroup(
-        OpenGroup.Id id,
-        HoldGroup group,
-        Transfer first,
-        Optional<Capture> capture,
-        Progress progress) {
+        OpenGroup.Id id, HoldGroup group, Transfer first, Optional<Capture> capture, Progress progress) {
     public static final RecordTable<OpenGroup.Id, OpenHoldGroup> ROWS =
             RecordTable.of("open-hold-groups", OpenGroup.Id.class, OpenHoldGroup.class);
 
@@ -54,13 +50,7 @@ public record OpenHoldGroup(
     }
 
     /** A capture as this row stores it; its note is that of the group. */
-    record Wish(
-            HoldCommand.Target target,
-            CommandId id,
-            String to,
-            String amount,
-            boolean isFinal,
-            boolean isAcross) {
+    record Wish(HoldCommand.Target target, CommandId id, String to, String amount, boolean isFinal, boolean isAcross) {
         static Wish of(HoldCommand.CaptureHold request) {
             return new Wish(
                     request.target(),
@@ -103,16 +93,14 @@ public record OpenHoldGroup(
             List<Owed> owed,
             Moment moment) {
         IntFunction<GroupPart.Id> payers =
-                partition ->
-                        new GroupPart.Id(moment.partition(), moment.sequence(), partition, false);
-        Progress progress =
-                new Progress(
-                        List.of(OpenGroup.Step.of(OpenGroup.Kind.TRIED, moment)),
-                        List.of(payers.apply(group.coordinator())),
-                        group.otherPayers().stream().map(payers::apply).toList(),
-                        owed,
-                        Optional.empty(),
-                        false);
+                partition -> new GroupPart.Id(moment.partition(), moment.sequence(), partition, false);
+        Progress progress = new Progress(
+                List.of(OpenGroup.Step.of(OpenGroup.Kind.TRIED, moment)),
+                List.of(payers.apply(group.coordinator())),
+                group.otherPayers().stream().map(payers::apply).toList(),
+                owed,
+                Optional.empty(),
+                false);
         return new OpenHoldGroup(id, group, first, capture, progress);
     }
 
@@ -151,15 +139,16 @@ public record OpenHoldGroup(
     /** Returns a copy with a reply recorded. */
     OpenHoldGroup heard(HearPart reply) {
         boolean isTried = reply.step().kind() == OpenGroup.Kind.TRIED;
-        Progress next =
-                new Progress(
-                        join(progress.steps, List.of(reply.step())),
-                        join(progress.tried, isTried ? List.of(reply.part()) : List.of()),
-                        progress.awaited.stream().filter(one -> !one.equals(reply.part())).toList(),
-                        join(progress.owed, reply.owed()),
-                        Stream.concat(progress.failure.stream(), reply.failure().stream())
-                                .min(Comparator.comparingInt(FailedLeg::leg)),
-                        progress.isDecided);
+        Progress next = new Progress(
+                join(progress.steps, List.of(reply.step())),
+                join(progress.tried, isTried ? List.of(reply.part()) : List.of()),
+                progress.awaited.stream()
+                        .filter(one -> !one.equals(reply.part()))
+                        .toList(),
+                join(progress.owed, reply.owed()),
+                Stream.concat(progress.failure.stream(), reply.failure().stream())
+                        .min(Comparator.comparingInt(FailedLeg::leg)),
+                progress.isDecided);
         return new OpenHoldGroup(id, group, first, capture.map(one -> one.heard(reply)), next);
     }
 
@@ -177,8 +166,7 @@ public record OpenHoldGroup(
         } else {
             boolean isConfirmed = progress.failure.isEmpty();
             for (GroupPart.Id part : progress.tried) {
-                state.channels()
-                        .send(moment, address(part), to -> new EndPart(to, part, isConfirmed));
+                state.channels().send(moment, address(part), to -> new EndPart(to, part, isConfirmed));
             }
             Holds.of(state).keep(round(progress.tried, true));
         }
@@ -193,32 +181,25 @@ public record OpenHoldGroup(
 
     private List<GroupPart.Id> askReceivers(Wallets state, Moment moment) {
         SortedMap<Integer, List<HoldLeg>> byPartition = new TreeMap<>();
-        for (Owed owed :
-                progress.owed.stream().sorted(Comparator.comparingInt(Owed::leg)).toList()) {
+        for (Owed owed : progress.owed.stream()
+                .sorted(Comparator.comparingInt(Owed::leg))
+                .toList()) {
             HoldLeg leg = group.legs().get(owed.leg()).with(owed.amount(), owed.currency());
-            byPartition.computeIfAbsent(leg.to().partition(), any -> new ArrayList<>()).add(leg);
+            byPartition
+                    .computeIfAbsent(leg.to().partition(), any -> new ArrayList<>())
+                    .add(leg);
         }
         List<GroupPart.Id> asked = new ArrayList<>();
-        byPartition.forEach(
-                (partition, legs) -> {
-                    GroupPart.Id part =
-                            new GroupPart.Id(
-                                    begun().partition(), begun().sequence(), partition, true);
-                    ask(state, part(part, List.copyOf(legs)), moment);
-                    asked.add(part);
-                });
+        byPartition.forEach((partition, legs) -> {
+            GroupPart.Id part = new GroupPart.Id(begun().partition(), begun().sequence(), partition, true);
+            ask(state, part(part, List.copyOf(legs)), moment);
+            asked.add(part);
+        });
         return List.copyOf(asked);
     }
 
     private OpenHoldGroup round(List<GroupPart.Id> awaited, boolean isDecided) {
-        Progress next =
-                new Progress(
-                        progress.steps,
-                        progress.tried,
-                        awaited,
-                        List.of(),
-                        progress.failure,
-                        isDecided);
+        Progress next = new Progress(progress.steps, progress.tried, awaited, List.of(), progress.failure, isDecided);
         return new OpenHoldGroup(id, group, first, capture, next);
     }
 
@@ -246,14 +227,13 @@ public record OpenHoldGroup(
         int coordinator = progress.steps().get(0).partition();
         String end = progress.failure().isEmpty() ? TccPhases.CONFIRM : TccPhases.CANCEL;
         for (GroupPart.Id part : progress.awaited()) {
-            rows.add(
-                    new Phases.Row(
-                            part.partition() == coordinator ? Phases.SOURCE : Phases.DESTINATION,
-                            part.partition(),
-                            progress.isDecided() ? end : TccPhases.TRY,
-                            "PENDING",
-                            Optional.empty(),
-                            Optional.empty()));
+            rows.add(new Phases.Row(
+                    part.partition() == coordinator ? Phases.SOURCE : Phases.DESTINATION,
+                    part.partition(),
+                    progress.isDecided() ? end : TccPhases.TRY,
+                    "PENDING",
+                    Optional.empty(),
+                    Optional.empty()));
         }
         return new Phases(TccPhases.TCC, rows);
     }

@@ -16,8 +16,7 @@ import java.util.Optional;
 
 /** A partition has confirmed or cancelled its part of a {@link HoldGroup}. */
 @Message(value = 0x01AE, format = Crossings.FORMAT)
-public record PartEnded(EndPart cause, LegsApplied applied)
-        implements WalletEvent, RecordEvent<Wallets>, PostingEvent {
+public record PartEnded(EndPart cause, LegsApplied applied) implements WalletEvent, RecordEvent<Wallets>, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {
         GroupPart part = Holds.of(state).part(cause.id()).orElseThrow();
@@ -32,42 +31,32 @@ public record PartEnded(EndPart cause, LegsApplied applied)
             part.legs().forEach(leg -> settle(state, part, leg));
         }
         OpenGroup.Step step =
-                OpenGroup.Step.of(
-                        cause.isConfirmed() ? OpenGroup.Kind.CONFIRMED : OpenGroup.Kind.CANCELLED,
-                        moment);
+                OpenGroup.Step.of(cause.isConfirmed() ? OpenGroup.Kind.CONFIRMED : OpenGroup.Kind.CANCELLED, moment);
         long balance = postings().isEmpty() ? 0 : postings().get(0).posted();
         state.channels()
                 .send(
                         moment,
                         cause.arrival().from(),
-                        back ->
-                                new HearPart(
-                                        back,
-                                        part.group(),
-                                        part.id(),
-                                        step,
-                                        Optional.empty(),
-                                        List.of(),
-                                        balance));
+                        back -> new HearPart(
+                                back, part.group(), part.id(), step, Optional.empty(), List.of(), balance));
     }
 
     /** Takes a capture that has funded a leg here off what its hold still brings. */
     private static void settle(Wallets state, GroupPart part, HoldLeg leg) {
         leg.funding()
                 .filter(credit -> credit.isIncoming() && leg.funds(part.id().partition()))
-                .ifPresent(
-                        credit -> {
-                            OpenGroup.Id hold = leg.holdKey(part.tenant()).group();
-                            TccGroups.of(state)
-                                    .expect(
-                                            hold,
-                                            TccGroups.of(state)
-                                                    .branch(hold)
-                                                    .orElseThrow()
-                                                    .shares()
-                                                    .get(0)
-                                                    .less(credit.amount()));
-                        });
+                .ifPresent(credit -> {
+                    OpenGroup.Id hold = leg.holdKey(part.tenant()).group();
+                    TccGroups.of(state)
+                            .expect(
+                                    hold,
+                                    TccGroups.of(state)
+                                            .branch(hold)
+                                            .orElseThrow()
+                                            .shares()
+                                            .get(0)
+                                            .less(credit.amount()));
+                });
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

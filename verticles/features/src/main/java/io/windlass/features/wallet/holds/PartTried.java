@@ -36,9 +36,7 @@ public record PartTried(TryPart cause, Optional<FailedLeg> failure, LegsReserved
                 .send(
                         moment,
                         cause.arrival().from(),
-                        back ->
-                                new HearPart(
-                                        back, part.group(), part.id(), step, failure, owed, 0));
+                        back -> new HearPart(back, part.group(), part.id(), step, failure, owed, 0));
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

@@ -31,8 +31,7 @@ import java.util.Optional;
  *     {@code released} tells that they follow
  */
 @Message(value = 0x011C, format = 2)
-public record PayBranch(
-        Arrival arrival, OpenGroup.Id id, int tenant, long paid, long released, List<Share> shares)
+public record PayBranch(Arrival arrival, OpenGroup.Id id, int tenant, long paid, long released, List<Share> shares)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public void write(Sink sink) {
@@ -58,8 +57,7 @@ public record PayBranch(
         for (int count = released < 0 ? source.u8() : 0; count > 0; count--) {
             shares.add(Share.read(source));
         }
-        return new PayBranch(
-                arrival, id, tenant, paid, released & Long.MAX_VALUE, List.copyOf(shares));
+        return new PayBranch(arrival, id, tenant, paid, released & Long.MAX_VALUE, List.copyOf(shares));
     }
 
     @Override

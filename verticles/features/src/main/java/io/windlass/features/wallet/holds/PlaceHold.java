@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param seconds the lifetime of the hold, or 0 for no expiry
  */
 @Message(value = 0x0110, format = 2)
-public record PlaceHold(Transfer order, long seconds)
-        implements WalletCommand, IdempotentCommand<Wallets> {
+public record PlaceHold(Transfer order, long seconds) implements WalletCommand, IdempotentCommand<Wallets> {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         return order.decideEarly(state, moment).orElseGet(() -> decideNew(state));
@@ -42,22 +41,18 @@ public record PlaceHold(Transfer order, long seconds)
             return refuse(new Denial(WalletRejection.DESTINATION_NOT_FOUND, 0));
         }
         long amount = order.amount();
-        Optional<WalletRejection> no =
-                hasReceiver
-                        ? Transfer.refusal(source, destination, amount, order.currency())
-                                .or(() -> Transfer.overflow(source.held(), amount))
-                                .or(() -> Transfer.overflow(destination.incoming(), amount))
-                        : Transfer.refusalToHold(source, amount, order.currency());
+        Optional<WalletRejection> no = hasReceiver
+                ? Transfer.refusal(source, destination, amount, order.currency())
+                        .or(() -> Transfer.overflow(source.held(), amount))
+                        .or(() -> Transfer.overflow(destination.incoming(), amount))
+                : Transfer.refusalToHold(source, amount, order.currency());
         if (no.isPresent()) {
             return refuse(Denial.of(no.get(), source));
         }
-        return Outcome.logged(
-                new HoldEvent.HoldPlaced(
-                        this,
-                        Posting.of(state, source, 0, amount, 0),
-                        hasReceiver
-                                ? Optional.of(Posting.of(state, destination, 0, 0, amount))
-                                : Optional.empty()));
+        return Outcome.logged(new HoldEvent.HoldPlaced(
+                this,
+                Posting.of(state, source, 0, amount, 0),
+                hasReceiver ? Optional.of(Posting.of(state, destination, 0, 0, amount)) : Optional.empty()));
     }
 
     private Outcome<Wallets> refuse(Denial denial) {
@@ -77,11 +72,9 @@ public record PlaceHold(Transfer order, long seconds)
     @Override
     public Optional<Answer> mismatch(Wallets state, Event<Wallets> first, Moment moment) {
         Differences differs = new Differences();
-        Optional<PlaceHold> other =
-                first instanceof HoldEvent event ? event.placing() : Optional.empty();
+        Optional<PlaceHold> other = first instanceof HoldEvent event ? event.placing() : Optional.empty();
         if (other.isPresent()) {
-            order.compare(state, other.get().order, differs)
-                    .compare("expires_in", seconds, other.get().seconds);
+            order.compare(state, other.get().order, differs).compare("expires_in", seconds, other.get().seconds);
         } else {
             differs.add(Transfer.OPERATION);
         }

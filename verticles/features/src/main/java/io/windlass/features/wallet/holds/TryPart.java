@@ -16,15 +16,12 @@ import java.util.Optional;
  * @param arrival identifies the channel message
  */
 @Message(value = 0x011E, format = 2)
-public record TryPart(Arrival arrival, GroupPart part)
-        implements WalletCommand, ChannelCommand<Wallets> {
+public record TryPart(Arrival arrival, GroupPart part) implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         LegRun run = LegRun.trying(state, part.tenant(), part.groupId(), moment);
         Optional<FailedLeg> failure = run.run(part);
-        return Outcome.logged(
-                new PartTried(
-                        this, failure, failure.isPresent() ? LegsReserved.NONE : run.reserved()));
+        return Outcome.logged(new PartTried(this, failure, failure.isPresent() ? LegsReserved.NONE : run.reserved()));
     }
 
     @Override

@@ -24,12 +24,7 @@ import java.util.stream.IntStream;
  * @param skips the skip links into its history
  */
 record AccountDetail(
-        long handle,
-        long openedAtNanos,
-        long idReference,
-        long metadataReference,
-        long bodyHash,
-        Skips skips) {
+        long handle, long openedAtNanos, long idReference, long metadataReference, long bodyHash, Skips skips) {
     static final RowType<AccountDetail> ROWS = new Layout();
     static final int ID_REFERENCE = 2;
     private static final int SKIPS = 5;
@@ -49,8 +44,7 @@ record AccountDetail(
 
     /** Returns a copy with another metadata reference. */
     AccountDetail with(long newMetadataReference) {
-        return new AccountDetail(
-                handle, openedAtNanos, idReference, newMetadataReference, bodyHash, skips);
+        return new AccountDetail(handle, openedAtNanos, idReference, newMetadataReference, bodyHash, skips);
     }
 
     private static final class Layout implements NumberedRowType<AccountDetail> {
@@ -67,17 +61,11 @@ record AccountDetail(
             IntStream.Builder tenants = IntStream.builder();
             cut.forEach(AccountRow.ROWS, account -> tenants.add(account.tenant()));
             PrimitiveIterator.OfInt next = tenants.build().iterator();
-            cut.forEach(
-                    this,
-                    row -> {
-                        long texts = cut.bytes(row.idReference).length;
-                        texts +=
-                                row.metadataReference == 0
-                                        ? 0
-                                        : cut.bytes(row.metadataReference).length;
-                        tenantBytes.accept(
-                                next.nextInt(), texts + (long) words * Long.BYTES + INDEX_BYTES);
-                    });
+            cut.forEach(this, row -> {
+                long texts = cut.bytes(row.idReference).length;
+                texts += row.metadataReference == 0 ? 0 : cut.bytes(row.metadataReference).length;
+                tenantBytes.accept(next.nextInt(), texts + (long) words * Long.BYTES + INDEX_BYTES);
+            });
         }
 
         @Override

@@ -24,13 +24,7 @@ import io.windlass.kernel.table.RowType;
  * @param lastSequence the sequence of its latest event
  */
 public record AccountRow(
-        long handle,
-        Id128 name,
-        int tenant,
-        int currency,
-        AccountKind kind,
-        Balances standing,
-        long lastSequence) {
+        long handle, Id128 name, int tenant, int currency, AccountKind kind, Balances standing, long lastSequence) {
     public static final RowType<AccountRow> ROWS = new Layout();
     static final int HANDLE = 0;
     static final int NAME = 1;
@@ -107,11 +101,10 @@ public record AccountRow(
             words[at + HANDLE] = row.handle;
             words[at + NAME] = row.name.high();
             words[at + NAME + 1] = row.name.low();
-            words[at + PACKED] =
-                    Integer.toUnsignedLong(row.tenant) << 32
-                            | (long) row.currency << 16
-                            | row.kind.code() << 8
-                            | standing.state().code();
+            words[at + PACKED] = Integer.toUnsignedLong(row.tenant) << 32
+                    | (long) row.currency << 16
+                    | row.kind.code() << 8
+                    | standing.state().code();
             words[at + OVERDRAFT_LIMIT] = standing.overdraftLimit();
             words[at + POSTED] = standing.posted();
             words[at + HELD] = standing.held();
@@ -123,14 +116,13 @@ public record AccountRow(
         @Override
         public AccountRow read(long[] words, int at) {
             long packed = words[at + PACKED];
-            Balances standing =
-                    new Balances(
-                            AccountState.CODES.get(stateCode(packed)),
-                            words[at + OVERDRAFT_LIMIT],
-                            words[at + POSTED],
-                            words[at + HELD],
-                            words[at + INCOMING],
-                            words[at + VERSION]);
+            Balances standing = new Balances(
+                    AccountState.CODES.get(stateCode(packed)),
+                    words[at + OVERDRAFT_LIMIT],
+                    words[at + POSTED],
+                    words[at + HELD],
+                    words[at + INCOMING],
+                    words[at + VERSION]);
             return new AccountRow(
                     words[at + HANDLE],
                     new Id128(words[at + NAME], words[at + NAME + 1]),

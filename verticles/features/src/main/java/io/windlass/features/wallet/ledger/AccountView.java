@@ -24,8 +24,7 @@ public record AccountView(RowCursor row) {
     }
 
     public boolean isNamed(Id128 name) {
-        return row.word(AccountRow.NAME) == name.high()
-                && row.word(AccountRow.NAME + 1) == name.low();
+        return row.word(AccountRow.NAME) == name.high() && row.word(AccountRow.NAME + 1) == name.low();
     }
 
     public int tenant() {

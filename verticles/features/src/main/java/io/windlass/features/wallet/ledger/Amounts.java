@@ -38,8 +38,7 @@ public final class Amounts {
         int point = point(text);
         int missing = currency.scale() - (point < 0 ? 0 : text.length() - point - 1);
         if (missing < 0) {
-            return Read.bad(
-                    SCALE, field, currency.code() + " has " + currency.scale() + " decimal places");
+            return Read.bad(SCALE, field, currency.code() + " has " + currency.scale() + " decimal places");
         }
         long units = 0;
         for (int i = 0; i < text.length() + missing && units >= 0; i++) {
@@ -47,9 +46,7 @@ public final class Amounts {
                 units = tenTimes(units, i < text.length() ? text.charAt(i) - '0' : 0);
             }
         }
-        return units < 0
-                ? Read.bad(OUT_OF_RANGE, field, field + " is more than 2^63-1 minor units")
-                : Read.good(units);
+        return units < 0 ? Read.bad(OUT_OF_RANGE, field, field + " is more than 2^63-1 minor units") : Read.good(units);
     }
 
     /** The index of the decimal point, -1 if there is none. */
@@ -100,12 +97,9 @@ public final class Amounts {
         @Override
         public Read<String> read(String name, Object raw) {
             if (!(raw instanceof String text)) {
-                return Read.bad(
-                        NOT_STRING, name, name + " must be a string: put the number in quotes");
+                return Read.bad(NOT_STRING, name, name + " must be a string: put the number in quotes");
             }
-            return isWellFormed(text)
-                    ? Read.good(text)
-                    : Read.bad(FORMAT, name, name + " must match " + PATTERN);
+            return isWellFormed(text) ? Read.good(text) : Read.bad(FORMAT, name, name + " must match " + PATTERN);
         }
 
         @Override

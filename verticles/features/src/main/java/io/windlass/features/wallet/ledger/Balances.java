@@ -13,13 +13,7 @@ package io.windlass.features.wallet.ledger;
  * @param incoming the amount reserved for credits
  * @param version how many events have touched the account
  */
-public record Balances(
-        AccountState state,
-        long overdraftLimit,
-        long posted,
-        long held,
-        long incoming,
-        long version) {
+public record Balances(AccountState state, long overdraftLimit, long posted, long held, long incoming, long version) {
 
     public static Balances opened(long overdraftLimit) {
         return new Balances(AccountState.OPEN, overdraftLimit, 0, 0, 0, 1);

@@ -17,8 +17,7 @@ import java.util.Set;
  * @param byCode every currency by its code
  * @param striped the names of the striped accounts
  */
-public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> striped)
-        implements SharedTable {
+public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> striped) implements SharedTable {
     public Catalog {
         byCode = Map.copyOf(byCode);
         striped = Set.copyOf(striped);
@@ -59,8 +58,7 @@ public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> stri
     /** Whether an account of the request's tenant is striped. */
     public static boolean isStriped(Request request, String accountId) {
         Catalog catalog = of(request);
-        return !catalog.striped.isEmpty()
-                && catalog.isStriped(Wallets.name(request.tenant(), accountId));
+        return !catalog.striped.isEmpty() && catalog.isStriped(Wallets.name(request.tenant(), accountId));
     }
 
     /** The route of a transfer: one with a striped side stays in one partition. */
@@ -71,7 +69,8 @@ public record Catalog(long number, Map<String, Currency> byCode, Set<Id128> stri
         }
         return isToStripe
                 ? Route.of(transfer.tenant(), transfer.from().text())
-                : Route.of(transfer.tenant(), transfer.from().text(), transfer.to().text());
+                : Route.of(
+                        transfer.tenant(), transfer.from().text(), transfer.to().text());
     }
 
     /** The currency that a request names. */

@@ -23,16 +23,9 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
      */
     public static ClaimIds ofGroup(Transfer first, Stream<Id128> payers, Moment moment) {
         Id128 owner = first.from().name();
-        return new ClaimIds(
-                payers.filter(payer -> first.note().hasDetails() && !payer.equals(owner))
-                        .map(
-                                payer ->
-                                        new IdClaim(
-                                                payer,
-                                                first.id().value(),
-                                                owner,
-                                                moment.partition()))
-                        .toList());
+        return new ClaimIds(payers.filter(payer -> first.note().hasDetails() && !payer.equals(owner))
+                .map(payer -> new IdClaim(payer, first.id().value(), owner, moment.partition()))
+                .toList());
     }
 
     @Override
@@ -54,9 +47,7 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
         if (rival(state) != 0) {
             return WalletCommand.refused(WalletRejection.IDEMPOTENCY_MISMATCH);
         }
-        return missing(state)
-                .map(Outcome::logged)
-                .orElseGet(() -> Outcome.answered(Answer.done(out -> {})));
+        return missing(state).map(Outcome::logged).orElseGet(() -> Outcome.answered(Answer.done(out -> {})));
     }
 
     /**
@@ -81,24 +72,15 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
     private Optional<Event<Wallets>> missing(Wallets state) {
         List<IdClaim> missing =
                 claims.stream().filter(claim -> !claim.isKept(state)).distinct().toList();
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new IdsClaimed(new ClaimIds(missing)));
+        return missing.isEmpty() ? Optional.empty() : Optional.of(new IdsClaimed(new ClaimIds(missing)));
     }
 
     /** The first free one of the two claims that lead to a capture; {@code claim} has its payer. */
     public static ClaimIds ofCapture(IdClaim claim, Wallets state) {
-        return new ClaimIds(
-                Stream.of(IdClaim.Scope.CAPTURES, IdClaim.Scope.AMBIGUOUS_CAPTURES)
-                        .map(
-                                scope ->
-                                        new IdClaim(
-                                                scope.of(claim.scope()),
-                                                claim.id(),
-                                                claim.owner(),
-                                                claim.partition()))
-                        .filter(one -> one.rival(state) == 0)
-                        .limit(1)
-                        .toList());
+        return new ClaimIds(Stream.of(IdClaim.Scope.CAPTURES, IdClaim.Scope.AMBIGUOUS_CAPTURES)
+                .map(scope -> new IdClaim(scope.of(claim.scope()), claim.id(), claim.owner(), claim.partition()))
+                .filter(one -> one.rival(state) == 0)
+                .limit(1)
+                .toList());
     }
 }

@@ -73,9 +73,7 @@ public final class Crossings {
      * Applies back-pressure: returns an overload error if the channel to {@code partition} is full.
      */
     public static Optional<Unavailable> refusal(Channels channels, int partition) {
-        return channels.isFull(ChannelAddress.of(partition, SYSTEM))
-                ? behind(partition)
-                : Optional.empty();
+        return channels.isFull(ChannelAddress.of(partition, SYSTEM)) ? behind(partition) : Optional.empty();
     }
 
     /** Like {@link #refusal(Channels, int)}, for a single transfer, which may cross in a run. */
@@ -84,12 +82,9 @@ public final class Crossings {
     }
 
     private static Optional<Unavailable> behind(int partition) {
-        return Optional.of(
-                new Unavailable(
-                        Unavailable.Reason.OVERLOADED,
-                        "partition "
-                                + partition
-                                + " is behind: send the same request again later"));
+        return Optional.of(new Unavailable(
+                Unavailable.Reason.OVERLOADED,
+                "partition " + partition + " is behind: send the same request again later"));
     }
 
     /**
@@ -98,13 +93,7 @@ public final class Crossings {
      * refuses it, or an account is striped.
      */
     public static boolean isUsual(
-            Wallets state,
-            CommandId id,
-            long amount,
-            int currency,
-            Id128 payee,
-            int partition,
-            Moment moment) {
+            Wallets state, CommandId id, long amount, int currency, Id128 payee, int partition, Moment moment) {
         AccountView source = state.debited();
         return !id.isInFuture(moment.timeNanos())
                 && (source.isCustomer() || !state.stripes().has(source.name()))

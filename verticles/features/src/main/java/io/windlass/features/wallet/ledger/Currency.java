@@ -19,15 +19,13 @@ import java.math.BigInteger;
  * @param change the number of the registry change that added it
  * @param nameReference its name in the byte store
  */
-public record Currency(
-        int number, long packedCode, int numeric, int scale, long change, long nameReference) {
+public record Currency(int number, long packedCode, int numeric, int scale, long change, long nameReference) {
     public static final RowType<Currency> ROWS = new Layout();
     static final int SCALE = 2;
     private static final int BASE = 37;
     private static final String DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
-    public static Currency of(
-            int number, String code, int numeric, int scale, long change, long nameReference) {
+    public static Currency of(int number, String code, int numeric, int scale, long change, long nameReference) {
         return new Currency(number, pack(code), numeric, scale, change, nameReference);
     }
 

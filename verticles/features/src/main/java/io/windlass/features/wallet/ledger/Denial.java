@@ -20,9 +20,7 @@ public record Denial(WalletRejection why, long available) {
      * Adjusts the available balance by {@code earlier}, the net effect of a group's earlier legs.
      */
     public Denial with(long earlier) {
-        return why == WalletRejection.INSUFFICIENT_FUNDS
-                ? new Denial(why, available + earlier)
-                : this;
+        return why == WalletRejection.INSUFFICIENT_FUNDS ? new Denial(why, available + earlier) : this;
     }
 
     void write(Sink sink) {

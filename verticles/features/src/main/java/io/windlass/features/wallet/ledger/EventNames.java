@@ -14,17 +14,16 @@ public final class EventNames {
     public static final String ACCOUNT_UNFROZEN = "account.unfrozen";
     public static final String ACCOUNT_CLOSED = "account.closed";
 
-    public static final List<String> ALL =
-            List.of(
-                    TRANSFER_SUCCEEDED,
-                    TRANSFER_REJECTED,
-                    HOLD_PLACED,
-                    HOLD_VOIDED,
-                    HOLD_EXPIRED,
-                    ACCOUNT_OPENED,
-                    ACCOUNT_FROZEN,
-                    ACCOUNT_UNFROZEN,
-                    ACCOUNT_CLOSED);
+    public static final List<String> ALL = List.of(
+            TRANSFER_SUCCEEDED,
+            TRANSFER_REJECTED,
+            HOLD_PLACED,
+            HOLD_VOIDED,
+            HOLD_EXPIRED,
+            ACCOUNT_OPENED,
+            ACCOUNT_FROZEN,
+            ACCOUNT_UNFROZEN,
+            ACCOUNT_CLOSED);
 
     private EventNames() {}
 }

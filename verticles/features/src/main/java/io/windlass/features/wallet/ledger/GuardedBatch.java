@@ -21,12 +21,10 @@ public final class GuardedBatch {
 
     /** Adds an item whose command is a transfer from a striped account, and has this route. */
     public void add(int item, Command<Wallets> command, Route route, int partitions) {
-        Transfer transfer =
-                command instanceof NotedTransfer noted ? noted.transfer() : (Transfer) command;
-        int home =
-                Route.of(transfer.tenant(), transfer.from().text())
-                        .partition(partitions)
-                        .orElseThrow();
+        Transfer transfer = command instanceof NotedTransfer noted ? noted.transfer() : (Transfer) command;
+        int home = Route.of(transfer.tenant(), transfer.from().text())
+                .partition(partitions)
+                .orElseThrow();
         add(
                 item,
                 new IdUse(
@@ -48,19 +46,15 @@ public final class GuardedBatch {
      */
     public Plan.Step<Wallets> claim(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
         IdGuard guard = new IdGuard(uses, partitions, first);
-        return Plan.after(
-                guard.begin(),
-                answer -> {
-                    for (int i = 0; i < items.size(); i++) {
-                        if (!(answer instanceof Answer.Accepted)) {
-                            onRefused.accept(answer, items.get(i));
-                        } else if (guard.rival(i).isPresent()) {
-                            onRefused.accept(
-                                    Answer.rejected(WalletRejection.IDEMPOTENCY_MISMATCH),
-                                    items.get(i));
-                        }
-                    }
-                    return new Plan.Done<>(Answer.done(out -> {}));
-                });
+        return Plan.after(guard.begin(), answer -> {
+            for (int i = 0; i < items.size(); i++) {
+                if (!(answer instanceof Answer.Accepted)) {
+                    onRefused.accept(answer, items.get(i));
+                } else if (guard.rival(i).isPresent()) {
+                    onRefused.accept(Answer.rejected(WalletRejection.IDEMPOTENCY_MISMATCH), items.get(i));
+                }
+            }
+            return new Plan.Done<>(Answer.done(out -> {}));
+        });
     }
 }

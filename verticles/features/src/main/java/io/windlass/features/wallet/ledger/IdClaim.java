@@ -50,7 +50,9 @@ public record IdClaim(Id128 scope, Id128 id, Id128 owner, int partition) {
 
     /** Whether this claim is stored. */
     public boolean isKept(Wallets state) {
-        return state.decided(scope, id).filter(row -> row.bodyHash() == fingerprint()).isPresent();
+        return state.decided(scope, id)
+                .filter(row -> row.bodyHash() == fingerprint())
+                .isPresent();
     }
 
     /** The sequence at which another request has taken the id, or 0. */

@@ -69,39 +69,32 @@ public final class IdGuard {
         for (Watched watched : uses) {
             watched.rival = Optional.empty();
             for (IdUse.Payer payer : watched.use.payers()) {
-                looks.computeIfAbsent(payer.home(), any -> new ArrayList<>())
-                        .add(new Looks.Look(watched, payer));
+                looks.computeIfAbsent(payer.home(), any -> new ArrayList<>()).add(new Looks.Look(watched, payer));
             }
         }
-        List<Looks> atHome =
-                looks.entrySet().stream()
-                        .map(some -> new Looks(some.getKey(), first, some.getValue()))
-                        .toList();
+        List<Looks> atHome = looks.entrySet().stream()
+                .map(some -> new Looks(some.getKey(), first, some.getValue()))
+                .toList();
         return ask(
                 atHome,
-                () ->
-                        lookEverywhere(
-                                atHome.stream().flatMap(some -> some.older().stream()).toList()));
+                () -> lookEverywhere(
+                        atHome.stream().flatMap(some -> some.older().stream()).toList()));
     }
 
     private Plan.Step<Wallets> lookEverywhere(List<Looks.Look> older) {
-        List<Looks> all =
-                IntStream.range(0, older.isEmpty() ? 0 : partitions)
-                        .mapToObj(index -> new Looks(index, first, older))
-                        .toList();
+        List<Looks> all = IntStream.range(0, older.isEmpty() ? 0 : partitions)
+                .mapToObj(index -> new Looks(index, first, older))
+                .toList();
         return ask(all, () -> claim(claims().iterator()));
     }
 
     private static Plan.Step<Wallets> ask(List<Looks> all, Supplier<Plan.Step<Wallets>> then) {
         Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
         all.forEach(looks -> questions.put(looks.index(), looks.question()));
-        return new Plan.Ask<>(
-                questions,
-                Plan.ifAccepted(
-                        () -> {
-                            all.forEach(Looks::applyFindings);
-                            return then.get();
-                        }));
+        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
+            all.forEach(Looks::applyFindings);
+            return then.get();
+        }));
     }
 
     private record Submission(int partition, ClaimIds command) {}
@@ -115,8 +108,7 @@ public final class IdGuard {
             if (watched.isLeft || watched.rival().isPresent()) {
                 continue;
             }
-            Integer earlier =
-                    taken.putIfAbsent(Key.of(use.owner(), use.id().value()), use.partition());
+            Integer earlier = taken.putIfAbsent(Key.of(use.owner(), use.id().value()), use.partition());
             if (earlier == null) {
                 addClaims(watched, byHome);
             } else if (earlier != use.partition()) {
@@ -124,46 +116,31 @@ public final class IdGuard {
             }
         }
         List<Submission> all = new ArrayList<>();
-        byHome.forEach(
-                (home, claims) -> {
-                    for (int at = 0; at < claims.size(); at += CLAIMS_MAX) {
-                        all.add(
-                                new Submission(
-                                        home,
-                                        new ClaimIds(
-                                                List.copyOf(
-                                                        claims.subList(
-                                                                at,
-                                                                Math.min(
-                                                                        claims.size(),
-                                                                        at + CLAIMS_MAX))))));
-                    }
-                });
+        byHome.forEach((home, claims) -> {
+            for (int at = 0; at < claims.size(); at += CLAIMS_MAX) {
+                all.add(new Submission(
+                        home, new ClaimIds(List.copyOf(claims.subList(at, Math.min(claims.size(), at + CLAIMS_MAX))))));
+            }
+        });
         return all;
     }
 
     private void addClaims(Watched watched, Map<Integer, List<IdClaim>> byHome) {
         IdUse use = watched.use;
-        List<IdUse.Payer> missing =
-                use.payers().stream()
-                        .filter(
-                                payer ->
-                                        payer.home() != use.partition()
-                                                && !watched.claimed.contains(payer.name()))
-                        .toList();
+        List<IdUse.Payer> missing = use.payers().stream()
+                .filter(payer -> payer.home() != use.partition() && !watched.claimed.contains(payer.name()))
+                .toList();
         if (!missing.isEmpty() && use.payers().size() > 1) {
             // Two orders of the same legs would otherwise claim each other's first payer, and both
             // fail.
-            IdUse.Payer lowest =
-                    use.payers().stream()
-                            .min(Comparator.comparingLong(payer -> payer.name().high()))
-                            .orElseThrow();
+            IdUse.Payer lowest = use.payers().stream()
+                    .min(Comparator.comparingLong(payer -> payer.name().high()))
+                    .orElseThrow();
             byHome.computeIfAbsent(lowest.home(), any -> new ArrayList<>())
                     .add(use.claim(IdClaim.Scope.GROUPS.of(lowest.name()), first));
         }
         for (IdUse.Payer payer : missing) {
-            byHome.computeIfAbsent(payer.home(), any -> new ArrayList<>())
-                    .add(use.claim(payer.name(), first));
+            byHome.computeIfAbsent(payer.home(), any -> new ArrayList<>()).add(use.claim(payer.name(), first));
         }
     }
 
@@ -172,19 +149,15 @@ public final class IdGuard {
             return new Plan.Done<>(DONE);
         }
         Submission next = rest.next();
-        return new Plan.Submit<>(
-                next.partition,
-                next.command,
-                answer -> {
-                    // A lost race, or a lost answer: the look tells which.
-                    if (answer instanceof Rejected
-                            || (answer instanceof Unavailable lost
-                                    && lost.reason() == Unavailable.Reason.OUTCOME_UNKNOWN)) {
-                        return new Plan.Retry<>(this::begin, Unavailable.UNDER_WAY);
-                    }
-                    return answer instanceof Answer.Accepted || answer.equals(FormatFeature.TOO_NEW)
-                            ? claim(rest)
-                            : new Plan.Done<>(answer);
-                });
+        return new Plan.Submit<>(next.partition, next.command, answer -> {
+            // A lost race, or a lost answer: the look tells which.
+            if (answer instanceof Rejected
+                    || (answer instanceof Unavailable lost && lost.reason() == Unavailable.Reason.OUTCOME_UNKNOWN)) {
+                return new Plan.Retry<>(this::begin, Unavailable.UNDER_WAY);
+            }
+            return answer instanceof Answer.Accepted || answer.equals(FormatFeature.TOO_NEW)
+                    ? claim(rest)
+                    : new Plan.Done<>(answer);
+        });
     }
 }

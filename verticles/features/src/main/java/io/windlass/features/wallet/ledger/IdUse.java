@@ -23,9 +23,7 @@ public record IdUse(CommandId id, int partition, List<Payer> payers, Optional<Tr
         public static Payer of(Catalog catalog, int tenant, String accountId, int partitions) {
             Id128 name = Wallets.name(tenant, accountId);
             return new Payer(
-                    name,
-                    Slots.partitionIndex(Slots.of(tenant, accountId), partitions),
-                    catalog.isStriped(name));
+                    name, Slots.partitionIndex(Slots.of(tenant, accountId), partitions), catalog.isStriped(name));
         }
     }
 

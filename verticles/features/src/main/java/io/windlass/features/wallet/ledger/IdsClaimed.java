@@ -15,7 +15,8 @@ public record IdsClaimed(ClaimIds cause) implements WalletEvent, RecordEvent<Wal
     public static Optional<IdClaim> find(Event<Wallets> event, Id128 scope, Id128 id) {
         return event instanceof IdsClaimed claimed
                 ? claimed.cause.claims().stream()
-                        .filter(claim -> claim.scope().equals(scope) && claim.id().equals(id))
+                        .filter(claim ->
+                                claim.scope().equals(scope) && claim.id().equals(id))
                         .findFirst()
                 : Optional.empty();
     }

@@ -41,8 +41,7 @@ final class Looks {
     /** A claim that the edge wants, and the transfer by which it has chosen the partition. */
     private record Wanted(IdClaim claim, Optional<Transfer> routedBy) {
         boolean isMisrouted(Wallets state) {
-            return routedBy.isPresent()
-                    && state.stripes().isMisrouted(routedBy.get(), claim.partition());
+            return routedBy.isPresent() && state.stripes().isMisrouted(routedBy.get(), claim.partition());
         }
 
         Seen seen(Wallets state) {
@@ -67,13 +66,14 @@ final class Looks {
         public Finding<Wallets> ask(Wallets state, Moment now, Consumer<List<Seen>> found) {
             return all.stream().anyMatch(wanted -> wanted.isMisrouted(state))
                     ? new Finding.Found<>(SharedTable.STALE)
-                    : Lookup.done(found, all.stream().map(wanted -> wanted.seen(state)).toList());
+                    : Lookup.done(
+                            found,
+                            all.stream().map(wanted -> wanted.seen(state)).toList());
         }
     }
 
     BoundLookup<Wallets> question() {
-        return new FindClaims(looks.stream().map(this::wanted).toList())
-                .into(found -> findings = found);
+        return new FindClaims(looks.stream().map(this::wanted).toList()).into(found -> findings = found);
     }
 
     private Wanted wanted(Look look) {

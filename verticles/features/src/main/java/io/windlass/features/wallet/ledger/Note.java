@@ -26,11 +26,7 @@ import java.util.Optional;
  * @param metadata client-defined strings
  * @param original the payment that this one reverses
  */
-public record Note(
-        String description,
-        Metadata metadata,
-        Optional<Original> original,
-        Optional<Details> details) {
+public record Note(String description, Metadata metadata, Optional<Original> original, Optional<Details> details) {
     /** The format that details and parts came with. */
     public static final int FORMAT = 3;
 
@@ -74,11 +70,10 @@ public record Note(
 
     /** The description and the metadata of a request, with details if the cluster writes them. */
     public static Note of(Request request) {
-        Note note =
-                new Note(
-                        request.find(WalletFields.DESCRIPTION).orElse(""),
-                        request.find(WalletFields.METADATA).orElse(Metadata.NONE),
-                        Optional.empty());
+        Note note = new Note(
+                request.find(WalletFields.DESCRIPTION).orElse(""),
+                request.find(WalletFields.METADATA).orElse(Metadata.NONE),
+                Optional.empty());
         return request.writes(FORMAT) ? note.dated(Optional.empty()) : note;
     }
 
@@ -102,8 +97,7 @@ public record Note(
 
     /** Returns a copy with details, for money that the hold {@code holdId} pays. */
     public Note paidBy(String holdId) {
-        return new Note(
-                description, metadata, original, Optional.of(new Details(valueDate(), holdId)));
+        return new Note(description, metadata, original, Optional.of(new Details(valueDate(), holdId)));
     }
 
     /** Returns a copy that reverses {@code reversed}. */
@@ -145,8 +139,7 @@ public record Note(
      * Adds the fields in which it differs from the note of the {@code first} request with its id.
      */
     public void compare(Note first, Differences differs) {
-        differs.compare("description", description, first.description)
-                .compare("metadata", metadata, first.metadata);
+        differs.compare("description", description, first.description).compare("metadata", metadata, first.metadata);
         if (!original.map(Original::id).equals(first.original.map(Original::id))) {
             differs.add("transfer_id");
         }
@@ -159,23 +152,17 @@ public record Note(
     public void write(Sink sink) {
         sink.text(description);
         metadata.write(sink);
-        int reversed =
-                original.map(
-                                one ->
-                                        (one.isRest ? REST : AMOUNT)
-                                                | (one.part.isPresent() ? PART : 0))
-                        .orElse(0);
+        int reversed = original.map(one -> (one.isRest ? REST : AMOUNT) | (one.part.isPresent() ? PART : 0))
+                .orElse(0);
         sink.u8(reversed | (hasDetails() ? DETAILS : 0));
-        original.ifPresent(
-                one -> {
-                    Transfer.write(one.id, 0, sink);
-                    sink.u64(one.amount);
-                    one.part.ifPresent(sink::u128);
-                });
-        details.ifPresent(
-                more ->
-                        sink.u32(more.valueDate.map(day -> (int) day.toEpochDay()).orElse(NO_DAY))
-                                .text(more.holdId));
+        original.ifPresent(one -> {
+            Transfer.write(one.id, 0, sink);
+            sink.u64(one.amount);
+            one.part.ifPresent(sink::u128);
+        });
+        details.ifPresent(more -> sink.u32(
+                        more.valueDate.map(day -> (int) day.toEpochDay()).orElse(NO_DAY))
+                .text(more.holdId));
     }
 
     /** Reads what {@link #write} wrote. */
@@ -184,18 +171,14 @@ public record Note(
         Metadata metadata = Metadata.read(source);
         int flags = source.u8();
         Optional<Original> original =
-                (flags & (AMOUNT | REST)) == 0
-                        ? Optional.empty()
-                        : Optional.of(original(flags, source));
+                (flags & (AMOUNT | REST)) == 0 ? Optional.empty() : Optional.of(original(flags, source));
         if ((flags & DETAILS) == 0) {
             return new Note(description, metadata, original);
         }
-        Optional<LocalDate> day =
-                Optional.of(source.u32())
-                        .filter(number -> number != NO_DAY)
-                        .map(number -> LocalDate.ofEpochDay(number));
-        return new Note(
-                description, metadata, original, Optional.of(new Details(day, source.text())));
+        Optional<LocalDate> day = Optional.of(source.u32())
+                .filter(number -> number != NO_DAY)
+                .map(number -> LocalDate.ofEpochDay(number));
+        return new Note(description, metadata, original, Optional.of(new Details(day, source.text())));
     }
 
     private static Original original(int flags, Source source) {

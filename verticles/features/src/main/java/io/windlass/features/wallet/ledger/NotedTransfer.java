@@ -14,8 +14,7 @@ import java.util.Optional;
  * @param transfer with a note
  */
 @Message(value = 0x0114, format = 2)
-public record NotedTransfer(Transfer transfer)
-        implements WalletCommand, IdempotentCommand<Wallets> {
+public record NotedTransfer(Transfer transfer) implements WalletCommand, IdempotentCommand<Wallets> {
     @Override
     public int bytes() {
         return transfer.bytes();
@@ -38,16 +37,14 @@ public record NotedTransfer(Transfer transfer)
             return refuse(wanted, new Denial(WalletRejection.DESTINATION_NOT_FOUND, 0));
         }
         long amount = wanted.transfer.amount();
-        Optional<WalletRejection> no =
-                Transfer.refusal(source, destination, amount, transfer.currency())
-                        .or(() -> state.reversals().refusal(wanted.transfer));
+        Optional<WalletRejection> no = Transfer.refusal(source, destination, amount, transfer.currency())
+                .or(() -> state.reversals().refusal(wanted.transfer));
         return no.isPresent()
                 ? refuse(wanted, Denial.of(no.get(), source))
-                : Outcome.logged(
-                        new TransferNoted(
-                                wanted,
-                                Posting.of(state, source, -amount, 0, 0),
-                                Posting.of(state, destination, amount, 0, 0)));
+                : Outcome.logged(new TransferNoted(
+                        wanted,
+                        Posting.of(state, source, -amount, 0, 0),
+                        Posting.of(state, destination, amount, 0, 0)));
     }
 
     private static Outcome<Wallets> refuse(NotedTransfer wanted, Denial denial) {

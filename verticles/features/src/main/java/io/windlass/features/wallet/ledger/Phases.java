@@ -64,16 +64,10 @@ public record Phases(String protocol, List<Row> rows) {
     }
 
     public static Row pending(int partition, String phase) {
-        return new Row(
-                DESTINATION, partition, phase, "PENDING", Optional.empty(), Optional.empty());
+        return new Row(DESTINATION, partition, phase, "PENDING", Optional.empty(), Optional.empty());
     }
 
-    public static Row row(
-            String branch,
-            String phase,
-            String state,
-            Moment moment,
-            Optional<WalletRejection> error) {
+    public static Row row(String branch, String phase, String state, Moment moment, Optional<WalletRejection> error) {
         return new Row(branch, moment.partition(), phase, state, Optional.of(moment), error);
     }
 

@@ -18,20 +18,12 @@ import io.windlass.base.wire.Source;
  * @param levels the number of skip links stored in the event
  * @param skips the links
  */
-public record Posting(
-        long handle,
-        long posted,
-        long held,
-        long incoming,
-        long previous,
-        int levels,
-        Skips skips) {
+public record Posting(long handle, long posted, long held, long incoming, long previous, int levels, Skips skips) {
     /**
      * Adds the deltas {@code posted}, {@code held} and {@code incoming} to the balances in {@code
      * before}.
      */
-    public static Posting of(
-            Wallets state, AccountView before, long posted, long held, long incoming) {
+    public static Posting of(Wallets state, AccountView before, long posted, long held, long incoming) {
         int levels = Skips.levels(before.version() + 1);
         return new Posting(
                 before.handle(),
@@ -55,7 +47,6 @@ public record Posting(
         long held = source.u64();
         long incoming = source.u64();
         long previous = source.u64();
-        return new Posting(
-                handle, posted, held, incoming, previous, levels, Skips.read(source, levels));
+        return new Posting(handle, posted, held, incoming, previous, levels, Skips.read(source, levels));
     }
 }

@@ -15,12 +15,10 @@ import java.util.List;
  */
 public record Reversal(Id id, long amount, List<Part> newest) {
     /** Rows in the partition that pays the reversals, which caps them at the original amount. */
-    public static final RecordTable<Id, Reversal> GIVEN =
-            RecordTable.of("reversals-given", Id.class, Reversal.class);
+    public static final RecordTable<Id, Reversal> GIVEN = RecordTable.of("reversals-given", Id.class, Reversal.class);
 
     /** Rows in the partition that receives the reversals, if it is another one. */
-    public static final RecordTable<Id, Reversal> TAKEN =
-            RecordTable.of("reversals-taken", Id.class, Reversal.class);
+    public static final RecordTable<Id, Reversal> TAKEN = RecordTable.of("reversals-taken", Id.class, Reversal.class);
 
     private static final int PARTS_MAX = 16;
 
@@ -60,8 +58,7 @@ public record Reversal(Id id, long amount, List<Part> newest) {
         List<Part> parts = new ArrayList<>(newest);
         parts.add(reversal);
         int first = Math.max(0, parts.size() - PARTS_MAX);
-        return new Reversal(
-                id, amount + reversal.amount(), List.copyOf(parts.subList(first, parts.size())));
+        return new Reversal(id, amount + reversal.amount(), List.copyOf(parts.subList(first, parts.size())));
     }
 
     /** Returns a copy without {@code reversal}, which the other partition has refused. */

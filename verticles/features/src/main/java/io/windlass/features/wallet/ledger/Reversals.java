@@ -22,12 +22,9 @@ public final class Reversals {
 
     /** Refuses a reversal that exceeds the remainder, or for which nothing remains. */
     public Optional<WalletRejection> refusal(Transfer transfer) {
-        boolean isTooMuch =
-                transfer.note().original().isPresent()
-                        && (transfer.amount() == 0 || transfer.amount() > rest(transfer));
-        return isTooMuch
-                ? Optional.of(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL)
-                : Optional.empty();
+        boolean isTooMuch = transfer.note().original().isPresent()
+                && (transfer.amount() == 0 || transfer.amount() > rest(transfer));
+        return isTooMuch ? Optional.of(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL) : Optional.empty();
     }
 
     private long rest(Transfer reversal) {
@@ -64,24 +61,18 @@ public final class Reversals {
         book(given, Reversal.Id.of(part), reversal, isUndone);
     }
 
-    private static void book(
-            Records<Reversal.Id, Reversal> rows, Transfer transfer, boolean isUndone) {
+    private static void book(Records<Reversal.Id, Reversal> rows, Transfer transfer, boolean isUndone) {
         transfer.note()
                 .original()
-                .ifPresent(
-                        original ->
-                                book(
-                                        rows,
-                                        Reversal.Id.of(transfer, original),
-                                        new Reversal.Part(transfer.id(), transfer.amount()),
-                                        isUndone));
+                .ifPresent(original -> book(
+                        rows,
+                        Reversal.Id.of(transfer, original),
+                        new Reversal.Part(transfer.id(), transfer.amount()),
+                        isUndone));
     }
 
     private static void book(
-            Records<Reversal.Id, Reversal> rows,
-            Reversal.Id id,
-            Reversal.Part part,
-            boolean isUndone) {
+            Records<Reversal.Id, Reversal> rows, Reversal.Id id, Reversal.Part part, boolean isUndone) {
         Reversal row = rows.find(id).orElseGet(() -> Reversal.none(id));
         Reversal next = isUndone ? row.minus(part) : row.plus(part);
         if (next.amount() == 0) {

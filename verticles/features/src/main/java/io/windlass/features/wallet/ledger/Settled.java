@@ -18,20 +18,18 @@ import io.windlass.kernel.rule.Moment;
  * @param moment where and when
  * @param scale digits behind the point of its currency
  */
-public record Settled(CommandId id, long from, long to, Moment moment, int scale)
-        implements Document {
+public record Settled(CommandId id, long from, long to, Moment moment, int scale) implements Document {
     /** Stands for the balance of a striped account, which no single partition knows. */
     public static final long STRIPED = Long.MIN_VALUE;
 
     /** The answer to a transfer after which its accounts have {@code from} and {@code to}. */
     public static Answer of(Transfer transfer, long from, long to, Wallets state, Moment moment) {
-        return Answer.done(
-                new Settled(
-                        transfer.id(),
-                        shown(state, transfer.from().name(), from),
-                        shown(state, transfer.to().name(), to),
-                        moment,
-                        state.scaleOf(transfer.currency())));
+        return Answer.done(new Settled(
+                transfer.id(),
+                shown(state, transfer.from().name(), from),
+                shown(state, transfer.to().name(), to),
+                moment,
+                state.scaleOf(transfer.currency())));
     }
 
     /** The balance that an answer shows of the account {@code name}. */

@@ -44,9 +44,7 @@ public record Skips(long by64, long by4096, long by262144) {
     public Skips after(long version, long sequence) {
         int levels = levels(version);
         return new Skips(
-                levels > 0 ? sequence : by64,
-                levels > 1 ? sequence : by4096,
-                levels > 2 ? sequence : by262144);
+                levels > 0 ? sequence : by64, levels > 1 ? sequence : by4096, levels > 2 ? sequence : by262144);
     }
 
     public void write(Sink sink, int levels) {

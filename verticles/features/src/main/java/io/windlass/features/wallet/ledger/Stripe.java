@@ -19,8 +19,7 @@ import java.util.stream.IntStream;
  * @param revision counts the messages of the home stripe that this one has applied
  */
 public record Stripe(Id128 name, long homeHandle, int first, int partitions, long revision) {
-    static final RecordTable<Id128, Stripe> ROWS =
-            RecordTable.of("stripes", Id128.class, Stripe.class);
+    static final RecordTable<Id128, Stripe> ROWS = RecordTable.of("stripes", Id128.class, Stripe.class);
 
     public Stripe next() {
         return new Stripe(name, homeHandle, first, partitions, revision + 1);

@@ -121,11 +121,9 @@ public final class Stripes {
     }
 
     /** A question for accounts in one partition; an edge that asks it of a stripe is behind. */
-    public static Verb.Inquiry<Wallets> unlessStriped(
-            int tenant, String accountId, Question<Wallets> question) {
+    public static Verb.Inquiry<Wallets> unlessStriped(int tenant, String accountId, Question<Wallets> question) {
         return new Verb.Inquiry<>(
-                Route.of(tenant, accountId),
-                new Unstriped(Wallets.name(tenant, accountId), question));
+                Route.of(tenant, accountId), new Unstriped(Wallets.name(tenant, accountId), question));
     }
 
     private record Unstriped(Id128 name, Question<Wallets> question) implements Question<Wallets> {

@@ -36,14 +36,7 @@ import java.util.Optional;
  *     NotedTransfer}
  */
 @Message(value = WalletCommand.TRANSFER, format = 1)
-public record Transfer(
-        CommandId id,
-        int tenant,
-        AccountId from,
-        AccountId to,
-        long amount,
-        int currency,
-        Note note)
+public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, long amount, int currency, Note note)
         implements WalletCommand, IdempotentCommand<Wallets> {
     public static final String SAME_ACCOUNT = "same-account";
     public static final String ID_IN_FUTURE = "id-in-future";
@@ -63,16 +56,13 @@ public record Transfer(
     private static final int USUAL_BYTES = 512;
 
     /** A transfer without a note. */
-    public Transfer(
-            CommandId id, int tenant, AccountId from, AccountId to, long amount, int currency) {
+    public Transfer(CommandId id, int tenant, AccountId from, AccountId to, long amount, int currency) {
         this(id, tenant, from, to, amount, currency, Note.NONE);
     }
 
     /** Creates a transfer from account ids, which it hashes. */
-    public static Transfer of(
-            CommandId id, int tenant, String from, String to, long amount, int currency) {
-        return new Transfer(
-                id, tenant, AccountId.of(tenant, from), AccountId.of(tenant, to), amount, currency);
+    public static Transfer of(CommandId id, int tenant, String from, String to, long amount, int currency) {
+        return new Transfer(id, tenant, AccountId.of(tenant, from), AccountId.of(tenant, to), amount, currency);
     }
 
     @Override
@@ -131,11 +121,8 @@ public record Transfer(
             return Optional.of(sameAccount());
         }
         if (!state.hasCurrency(currency)) {
-            return Optional.of(
-                    WalletCommand.malformed(
-                            Amounts.UNKNOWN_CURRENCY,
-                            "currency",
-                            "this partition does not know the currency yet"));
+            return Optional.of(WalletCommand.malformed(
+                    Amounts.UNKNOWN_CURRENCY, "currency", "this partition does not know the currency yet"));
         }
         return id.isInFuture(moment.timeNanos()) ? Optional.of(inFuture()) : Optional.empty();
     }
@@ -147,13 +134,11 @@ public record Transfer(
     }
 
     public static Outcome<Wallets> sameAccount() {
-        return WalletCommand.malformed(
-                SAME_ACCOUNT, "to_account", "from_account and to_account are the same");
+        return WalletCommand.malformed(SAME_ACCOUNT, "to_account", "from_account and to_account are the same");
     }
 
     public static Outcome<Wallets> inFuture() {
-        return WalletCommand.malformed(
-                ID_IN_FUTURE, "transaction_id", "the id's time is more than a day ahead");
+        return WalletCommand.malformed(ID_IN_FUTURE, "transaction_id", "the id's time is more than a day ahead");
     }
 
     /** The row that maps this transfer's id to its outcome at {@code moment}. */
@@ -163,9 +148,7 @@ public record Transfer(
 
     @Override
     public long touch(Wallets state) {
-        return state.touchName(from.name())
-                ^ state.touchName(to.name())
-                ^ state.needId(from.name(), id.value());
+        return state.touchName(from.name()) ^ state.touchName(to.name()) ^ state.needId(from.name(), id.value());
     }
 
     @Override
@@ -179,27 +162,25 @@ public record Transfer(
         AccountView destination = state.credited();
         boolean hasSource = state.view(from.name(), source);
         boolean hasDestination = state.view(to.name(), destination);
-        Optional<WalletRejection> no =
-                !hasSource
-                        ? Optional.of(WalletRejection.SOURCE_NOT_FOUND)
-                        : !hasDestination
-                                ? Optional.of(WalletRejection.DESTINATION_NOT_FOUND)
-                                : refusal(source, destination, amount, currency);
+        Optional<WalletRejection> no = !hasSource
+                ? Optional.of(WalletRejection.SOURCE_NOT_FOUND)
+                : !hasDestination
+                        ? Optional.of(WalletRejection.DESTINATION_NOT_FOUND)
+                        : refusal(source, destination, amount, currency);
         if (no.isEmpty()) {
             return Outcome.logged(Transferred.between(state, source, destination, id, amount));
         }
         boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
-        return Outcome.logged(
-                new TransferRefused(
-                        id,
-                        tenant,
-                        currency,
-                        amount,
-                        bodyHash(),
-                        no.get(),
-                        tellsFunds ? source.available() : 0,
-                        hasSource ? Party.of(source) : Party.missing(from.text()),
-                        hasDestination ? Party.of(destination) : Party.missing(to.text())));
+        return Outcome.logged(new TransferRefused(
+                id,
+                tenant,
+                currency,
+                amount,
+                bodyHash(),
+                no.get(),
+                tellsFunds ? source.available() : 0,
+                hasSource ? Party.of(source) : Party.missing(from.text()),
+                hasDestination ? Party.of(destination) : Party.missing(to.text())));
     }
 
     /**
@@ -211,16 +192,14 @@ public record Transfer(
             Wallets state, CommandId id, long amount, int currency, Moment moment) {
         AccountView source = state.debited();
         AccountView destination = state.credited();
-        boolean mayBeMisrouted =
-                !source.isCustomer() && !destination.isCustomer() && state.stripes().count() > 0;
-        boolean isUsual =
-                !mayBeMisrouted
-                        && !id.isInFuture(moment.timeNanos())
-                        && !state.isUsed(source.name(), id.value())
-                        && refusal(source, destination, amount, currency).isEmpty();
-        return isUsual
-                ? Optional.of(Transferred.between(state, source, destination, id, amount))
-                : Optional.empty();
+        boolean mayBeMisrouted = !source.isCustomer()
+                && !destination.isCustomer()
+                && state.stripes().count() > 0;
+        boolean isUsual = !mayBeMisrouted
+                && !id.isInFuture(moment.timeNanos())
+                && !state.isUsed(source.name(), id.value())
+                && refusal(source, destination, amount, currency).isEmpty();
+        return isUsual ? Optional.of(Transferred.between(state, source, destination, id, amount)) : Optional.empty();
     }
 
     /** The refusal of an amount between two existing accounts, if there is one. */
@@ -234,8 +213,7 @@ public record Transfer(
     }
 
     /** Returns the reason why {@code source} cannot be debited, if any. */
-    public static Optional<WalletRejection> refusalToGive(
-            AccountView source, long amount, int currency) {
+    public static Optional<WalletRejection> refusalToGive(AccountView source, long amount, int currency) {
         if (source.state().isClosed()) {
             return Optional.of(WalletRejection.SOURCE_CLOSED);
         }
@@ -248,34 +226,26 @@ public record Transfer(
         if (source.isCustomer() && source.available() < amount) {
             return Optional.of(WalletRejection.INSUFFICIENT_FUNDS);
         }
-        return source.underflowsBy(amount)
-                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
-                : Optional.empty();
+        return source.underflowsBy(amount) ? Optional.of(WalletRejection.BALANCE_OVERFLOW) : Optional.empty();
     }
 
     /** Like {@link #refusalToGive}, for an amount that is added to the held money first. */
-    public static Optional<WalletRejection> refusalToHold(
-            AccountView source, long amount, int currency) {
+    public static Optional<WalletRejection> refusalToHold(AccountView source, long amount, int currency) {
         return refusalToGive(source, amount, currency).or(() -> overflow(source.held(), amount));
     }
 
     /** Like {@link #refusalToTake}, for an amount that is added to the incoming money first. */
-    public static Optional<WalletRejection> refusalToExpect(
-            AccountView destination, long amount, int currency) {
-        return refusalToTake(destination, amount, currency)
-                .or(() -> overflow(destination.incoming(), amount));
+    public static Optional<WalletRejection> refusalToExpect(AccountView destination, long amount, int currency) {
+        return refusalToTake(destination, amount, currency).or(() -> overflow(destination.incoming(), amount));
     }
 
     /** Returns the refusal of a reservation that would make {@code reserved} exceed 2^63-1. */
     public static Optional<WalletRejection> overflow(long reserved, long amount) {
-        return reserved > Long.MAX_VALUE - amount
-                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
-                : Optional.empty();
+        return reserved > Long.MAX_VALUE - amount ? Optional.of(WalletRejection.BALANCE_OVERFLOW) : Optional.empty();
     }
 
     /** Returns the reason why {@code destination} cannot be credited, if any. */
-    public static Optional<WalletRejection> refusalToTake(
-            AccountView destination, long amount, int currency) {
+    public static Optional<WalletRejection> refusalToTake(AccountView destination, long amount, int currency) {
         if (destination.state().isClosed()) {
             return Optional.of(WalletRejection.DESTINATION_CLOSED);
         }
@@ -285,9 +255,7 @@ public record Transfer(
         if (destination.currency() != currency) {
             return Optional.of(WalletRejection.CURRENCY_MISMATCH);
         }
-        return destination.overflowsBy(amount)
-                ? Optional.of(WalletRejection.BALANCE_OVERFLOW)
-                : Optional.empty();
+        return destination.overflowsBy(amount) ? Optional.of(WalletRejection.BALANCE_OVERFLOW) : Optional.empty();
     }
 
     @Override
@@ -296,10 +264,9 @@ public record Transfer(
         if (first instanceof TransferEvent event && !event.isGroup()) {
             compare(state, event.transfer(state), differs);
         } else {
-            boolean isElsewhere =
-                    IdsClaimed.find(first, from.name(), id.value())
-                            .filter(claim -> claim.owner().equals(from.name()))
-                            .isPresent();
+            boolean isElsewhere = IdsClaimed.find(first, from.name(), id.value())
+                    .filter(claim -> claim.owner().equals(from.name()))
+                    .isPresent();
             differs.add(isElsewhere ? "to_account" : OPERATION);
         }
         return WalletDocuments.mismatch(instance(TransferEvent.TRANSFERS), differs, moment);
@@ -316,12 +283,13 @@ public record Transfer(
         note.compare(other.note, differs);
         if (note.original().isPresent() && other.note.original().isPresent()) {
             differs.compare(
-                    "leg", note.original().get().part(), other.note.original().get().part());
+                    "leg",
+                    note.original().get().part(),
+                    other.note.original().get().part());
         }
-        boolean isSame =
-                amount == 0
-                        ? other.note.original().filter(Note.Original::isRest).isPresent()
-                        : number(state).compareTo(other.number(state)) == 0;
+        boolean isSame = amount == 0
+                ? other.note.original().filter(Note.Original::isRest).isPresent()
+                : number(state).compareTo(other.number(state)) == 0;
         if (!isSame) {
             differs.add("amount");
         }

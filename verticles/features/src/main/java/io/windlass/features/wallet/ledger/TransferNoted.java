@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param to the destination account after the event
  */
 @Message(value = 0x0196, format = Crossings.FORMAT)
-public record TransferNoted(NotedTransfer cause, Posting from, Posting to)
-        implements TransferEvent, PostingEvent {
+public record TransferNoted(NotedTransfer cause, Posting from, Posting to) implements TransferEvent, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {
         postings().forEach(posting -> state.post(posting, moment.sequence()));

@@ -100,8 +100,7 @@ public record TransferRefused(
 
     @Override
     public void evolve(Wallets state, Moment moment) {
-        state.decide(
-                new DecidedId(from.name(state, tenant), id.value(), moment.sequence(), bodyHash));
+        state.decide(new DecidedId(from.name(state, tenant), id.value(), moment.sequence(), bodyHash));
     }
 
     @Override

@@ -33,8 +33,7 @@ import java.util.function.Consumer;
  * @param to the destination account after the event
  */
 @Message(value = WalletEvent.TRANSFERRED, format = 1)
-public record Transferred(
-        CommandId id, int tenant, int currency, long amount, long bodyHash, Side from, Side to)
+public record Transferred(CommandId id, int tenant, int currency, long amount, long bodyHash, Side from, Side to)
         implements TransferEvent {
     private static final int ID_TEXT = 1;
     private static final int ID_AT = 8;
@@ -63,8 +62,7 @@ public record Transferred(
     }
 
     /** Creates the event for a transfer that has passed all checks. */
-    static Transferred between(
-            Wallets state, AccountView source, AccountView destination, CommandId id, long amount) {
+    static Transferred between(Wallets state, AccountView source, AccountView destination, CommandId id, long amount) {
         return new Transferred(
                 id,
                 source.tenant(),
@@ -98,8 +96,7 @@ public record Transferred(
         decide(state, from.handle, id.value(), bodyHash, moment);
     }
 
-    private static void decide(
-            Wallets state, long debited, Id128 id, long bodyHash, Moment moment) {
+    private static void decide(Wallets state, long debited, Id128 id, long bodyHash, Moment moment) {
         state.decide(new DecidedId(state.nameOf(debited), id, moment.sequence(), bodyHash));
     }
 
@@ -122,9 +119,7 @@ public record Transferred(
         body.position(start + ID_AT);
         Id128 value = body.u128();
         long debited = body.u64();
-        return behind
-                ? state.touchId(debited, value)
-                : state.touchAccount(debited) ^ state.touchAccount(body.u64());
+        return behind ? state.touchId(debited, value) : state.touchAccount(debited) ^ state.touchAccount(body.u64());
     }
 
     @Override

@@ -71,12 +71,7 @@ public record Transit(int partition, int tenant, int currency, long high, long l
         @Override
         public Transit read(long[] words, int at) {
             long subject = words[at + 1];
-            return new Transit(
-                    (int) words[at],
-                    (int) (subject >>> 32),
-                    (int) subject,
-                    words[at + 2],
-                    words[at + 3]);
+            return new Transit((int) words[at], (int) (subject >>> 32), (int) subject, words[at + 2], words[at + 3]);
         }
     }
 }

@@ -8,21 +8,19 @@ package io.windlass.features.wallet.ledger;
  * @param lastSequence the sequence of its latest event
  * @param skips the skip links into its history
  */
-public record WalletAccount(
-        AccountProfile profile, Balances standing, long lastSequence, Skips skips) {
+public record WalletAccount(AccountProfile profile, Balances standing, long lastSequence, Skips skips) {
 
     static WalletAccount of(AccountRow row, AccountDetail detail) {
-        AccountProfile profile =
-                new AccountProfile(
-                        row.handle(),
-                        row.name(),
-                        row.tenant(),
-                        row.currency(),
-                        row.kind(),
-                        detail.openedAtNanos(),
-                        detail.idReference(),
-                        detail.metadataReference(),
-                        detail.bodyHash());
+        AccountProfile profile = new AccountProfile(
+                row.handle(),
+                row.name(),
+                row.tenant(),
+                row.currency(),
+                row.kind(),
+                detail.openedAtNanos(),
+                detail.idReference(),
+                detail.metadataReference(),
+                detail.bodyHash());
         return new WalletAccount(profile, row.standing(), row.lastSequence(), detail.skips());
     }
 

@@ -11,14 +11,10 @@ import java.util.function.ObjIntConsumer;
 public interface WalletBatches extends BatchPlans<Wallets> {
     @Override
     default Plan<Wallets> beforeBatch(
-            Map<Integer, Verb.Intent<Wallets>> intents,
-            int first,
-            ObjIntConsumer<Answer> onRefused) {
+            Map<Integer, Verb.Intent<Wallets>> intents, int first, ObjIntConsumer<Answer> onRefused) {
         return partitions -> {
             GuardedBatch batch = new GuardedBatch();
-            intents.forEach(
-                    (item, intent) ->
-                            batch.add(item, intent.command(), intent.route(), partitions));
+            intents.forEach((item, intent) -> batch.add(item, intent.command(), intent.route(), partitions));
             return batch.claim(partitions, first, onRefused);
         };
     }

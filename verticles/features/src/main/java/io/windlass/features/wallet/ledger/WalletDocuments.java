@@ -19,8 +19,7 @@ public final class WalletDocuments {
     private static final int NUMERIC_DIGITS = 1_000;
 
     /** The reversals of a payment that has none. */
-    public static final Reversal NOTHING =
-            Reversal.none(new Reversal.Id(new Id128(0, 0), new Id128(0, 0)));
+    public static final Reversal NOTHING = Reversal.none(new Reversal.Id(new Id128(0, 0), new Id128(0, 0)));
 
     private WalletDocuments() {}
 
@@ -78,8 +77,7 @@ public final class WalletDocuments {
     }
 
     /** Renders a refused transfer with its error code. */
-    public static Document refused(
-            Transfer transfer, WalletRejection why, Wallets state, Moment moment) {
+    public static Document refused(Transfer transfer, WalletRejection why, Wallets state, Moment moment) {
         Currency money = state.currency(transfer.currency());
         Document code = out -> out.text("code", why.code());
         return transfer(transfer, "REJECTED", money, moment, NOTHING, code);
@@ -87,12 +85,7 @@ public final class WalletDocuments {
 
     /** Renders the common fields of a transfer, followed by {@code rest}. */
     public static Document transfer(
-            Transfer transfer,
-            String status,
-            Currency money,
-            Moment moment,
-            Reversal reversal,
-            Document rest) {
+            Transfer transfer, String status, Currency money, Moment moment, Reversal reversal, Document rest) {
         List<Document> reversals =
                 reversal.newest().stream().map(part -> part(part, money)).toList();
         Note note = transfer.note();
@@ -113,7 +106,8 @@ public final class WalletDocuments {
 
     /** Writes the members of a note. */
     public static void note(DocumentWriter out, Note note) {
-        textOrNull(out, "reverses", note.original().map(original -> original.id().words()));
+        textOrNull(
+                out, "reverses", note.original().map(original -> original.id().words()));
         out.text("description", note.description());
         out.object("metadata", note.metadata().document());
         textOrNull(out, "value_date", note.valueDate().map(LocalDate::toString));
@@ -138,14 +132,8 @@ public final class WalletDocuments {
      * @param id of the request, which may differ from {@code item}
      */
     public static void instance(
-            DocumentWriter out,
-            String collection,
-            CommandId item,
-            String fromAccount,
-            CommandId id) {
-        out.text(
-                "instance",
-                "/v1/" + collection + "/" + item.words() + "?from_account=" + fromAccount);
+            DocumentWriter out, String collection, CommandId item, String fromAccount, CommandId id) {
+        out.text("instance", "/v1/" + collection + "/" + item.words() + "?from_account=" + fromAccount);
         out.text("transaction_id", id.words());
     }
 
@@ -156,14 +144,11 @@ public final class WalletDocuments {
     public static Optional<Answer> mismatch(Document instance, Differences differs, Moment first) {
         return differs.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Answer.rejected(
-                                WalletRejection.IDEMPOTENCY_MISMATCH,
-                                out -> {
-                                    instance.write(out);
-                                    differs.write(out);
-                                    out.text("position", first.position());
-                                }));
+                : Optional.of(Answer.rejected(WalletRejection.IDEMPOTENCY_MISMATCH, out -> {
+                    instance.write(out);
+                    differs.write(out);
+                    out.text("position", first.position());
+                }));
     }
 
     public static Document currency(Currency currency, String name) {
@@ -182,10 +167,9 @@ public final class WalletDocuments {
 
     public static Document currencies(Wallets state) {
         Registry registry = state.registry();
-        List<Document> rows =
-                state.allCurrencies().stream()
-                        .map(row -> currency(row, state.nameOf(row)))
-                        .toList();
+        List<Document> rows = state.allCurrencies().stream()
+                .map(row -> currency(row, state.nameOf(row)))
+                .toList();
         return out -> {
             out.number("edition", registry.edition());
             out.number("number", registry.number());

@@ -22,8 +22,7 @@ public final class WalletFields {
     private static final String METADATA_TOO_LARGE = "metadata-too-large";
 
     /** The ids that the fast path accepts; others take the normal reader. */
-    public static final TokenType USUAL_ID =
-            FieldTypes.token("A-Za-z0-9._:-", "A-Za-z0-9._:-", 1, 64, INVALID_ID);
+    public static final TokenType USUAL_ID = FieldTypes.token("A-Za-z0-9._:-", "A-Za-z0-9._:-", 1, 64, INVALID_ID);
 
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
     private static final FieldType<String> CODE_TYPE =
@@ -37,32 +36,18 @@ public final class WalletFields {
     public static final Field<String> ACCOUNT_ID = Field.path("account_id", ID_TYPE, "alice");
     public static final Field<String> CURRENCY = Field.body("currency", KNOWN_CODE_TYPE, "USD");
     public static final Field<AccountKind> KIND =
-            Field.optional(
-                    "kind",
-                    FieldTypes.choice(List.of(AccountKind.values()), AccountKind::word),
-                    "customer");
-    public static final Field<String> OPENING_LIMIT =
-            Field.optional("overdraft_limit", Amounts.text(), "100.00");
-    public static final Field<Boolean> AFFINITY =
-            Field.optional("affinity", FieldTypes.flag(), "true");
-    public static final Field<Boolean> STRIPED =
-            Field.optional("striped", FieldTypes.flag(), "true");
-    public static final Field<Metadata> METADATA =
-            Field.optional("metadata", new MetadataType(), "{\"team\":\"red\"}");
+            Field.optional("kind", FieldTypes.choice(List.of(AccountKind.values()), AccountKind::word), "customer");
+    public static final Field<String> OPENING_LIMIT = Field.optional("overdraft_limit", Amounts.text(), "100.00");
+    public static final Field<Boolean> AFFINITY = Field.optional("affinity", FieldTypes.flag(), "true");
+    public static final Field<Boolean> STRIPED = Field.optional("striped", FieldTypes.flag(), "true");
+    public static final Field<Metadata> METADATA = Field.optional("metadata", new MetadataType(), "{\"team\":\"red\"}");
 
     public static final Field<Direction> DIRECTION =
-            Field.body(
-                    "direction",
-                    FieldTypes.choice(List.of(Direction.values()), Direction::word),
-                    "debit");
-    public static final Field<Metadata> NEW_METADATA =
-            Field.body("metadata", new MetadataType(), "{\"team\":\"red\"}");
-    public static final Field<String> REASON =
-            Field.optional("reason", FieldTypes.words(REASON_MAX), "lost card");
-    public static final Field<String> LIMIT =
-            Field.body("overdraft_limit", Amounts.text(), "50.00");
-    public static final Field<Long> IF_VERSION =
-            Field.optional("if_version", FieldTypes.whole(1, Long.MAX_VALUE), "1");
+            Field.body("direction", FieldTypes.choice(List.of(Direction.values()), Direction::word), "debit");
+    public static final Field<Metadata> NEW_METADATA = Field.body("metadata", new MetadataType(), "{\"team\":\"red\"}");
+    public static final Field<String> REASON = Field.optional("reason", FieldTypes.words(REASON_MAX), "lost card");
+    public static final Field<String> LIMIT = Field.body("overdraft_limit", Amounts.text(), "50.00");
+    public static final Field<Long> IF_VERSION = Field.optional("if_version", FieldTypes.whole(1, Long.MAX_VALUE), "1");
 
     public static final Field<String> FROM = Field.body("from_account", ID_TYPE, "bank");
     public static final Field<String> TO = Field.body("to_account", ID_TYPE, "alice");
@@ -70,30 +55,21 @@ public final class WalletFields {
     public static final Field<String> TRANSACTION_ID = id("t-1");
     public static final Field<String> DESCRIPTION =
             Field.optional("description", FieldTypes.words(REASON_MAX), "rent of June");
-    public static final Field<LocalDate> VALUE_DATE =
-            Field.optional("value_date", new DayType(), "2026-01-31");
+    public static final Field<LocalDate> VALUE_DATE = Field.optional("value_date", new DayType(), "2026-01-31");
     public static final Field<Long> LEG = Field.optional("leg", FieldTypes.whole(0, 63), "0");
     public static final Field<String> CAPTURED = Field.optional("hold_id", ID_TYPE, "h-1");
-    public static final Field<String> CAPTURED_QUERY =
-            Field.optionalQuery("hold_id", ID_TYPE, "h-1");
+    public static final Field<String> CAPTURED_QUERY = Field.optionalQuery("hold_id", ID_TYPE, "h-1");
     public static final Field<String> REVERSED = Field.path("transfer_id", ID_TYPE, "t-1");
     public static final Field<String> REVERSAL_ID = id("r-1");
     public static final Field<String> GROUP_ID = id("g-1");
     public static final Field<String> STRATEGY =
-            Field.optional(
-                    "strategy",
-                    FieldTypes.choice(List.of("saga", "tcc"), Function.identity()),
-                    "saga");
+            Field.optional("strategy", FieldTypes.choice(List.of("saga", "tcc"), Function.identity()), "saga");
     public static final Field<String> WAIT =
-            Field.optional(
-                    "wait",
-                    FieldTypes.choice(List.of("applied", "decided"), Function.identity()),
-                    "applied");
+            Field.optional("wait", FieldTypes.choice(List.of("applied", "decided"), Function.identity()), "applied");
     public static final Field<String> TRANSFER_ID = Field.path("transaction_id", ID_TYPE, "t-1");
     public static final Field<String> FROM_QUERY = Field.query("from_account", ID_TYPE, "bank");
 
-    public static final Field<String> TO_QUERY =
-            Field.optionalQuery("to_account", ID_TYPE, "alice");
+    public static final Field<String> TO_QUERY = Field.optionalQuery("to_account", ID_TYPE, "alice");
     public static final Field<String> PAID = Field.optional("to_account", ID_TYPE, "alice");
     public static final Field<String> HOLD_ID = Field.path("hold_id", ID_TYPE, "h-1");
     public static final Field<String> LEG_HOLD = Field.body("hold_id", ID_TYPE, "h-1");
@@ -112,31 +88,21 @@ public final class WalletFields {
     public static final Field<String> NAME = Field.body("name", currencyName(), "Example point");
 
     /** The wallet's own error codes for malformed requests. */
-    public static final List<String> MALFORMED_CODES =
-            List.of(
-                    INVALID_ID,
-                    METADATA_TOO_LARGE,
-                    Transfer.SAME_ACCOUNT,
-                    Transfer.ID_IN_FUTURE,
-                    Amounts.UNKNOWN_CURRENCY,
-                    Amounts.NOT_STRING,
-                    Amounts.FORMAT,
-                    Amounts.SCALE,
-                    Amounts.NOT_POSITIVE,
-                    Amounts.OUT_OF_RANGE);
+    public static final List<String> MALFORMED_CODES = List.of(
+            INVALID_ID,
+            METADATA_TOO_LARGE,
+            Transfer.SAME_ACCOUNT,
+            Transfer.ID_IN_FUTURE,
+            Amounts.UNKNOWN_CURRENCY,
+            Amounts.NOT_STRING,
+            Amounts.FORMAT,
+            Amounts.SCALE,
+            Amounts.NOT_POSITIVE,
+            Amounts.OUT_OF_RANGE);
 
     /** The fields of a transfer, in the order of validation. */
     public static final List<Field<?>> OF_TRANSFER =
-            List.of(
-                    FROM,
-                    TO,
-                    AMOUNT,
-                    CURRENCY,
-                    TRANSACTION_ID,
-                    STRATEGY,
-                    WAIT,
-                    DESCRIPTION,
-                    METADATA);
+            List.of(FROM, TO, AMOUNT, CURRENCY, TRANSACTION_ID, STRATEGY, WAIT, DESCRIPTION, METADATA);
 
     /** The same with a value date, which needs the scope {@code operate}. */
     public static final List<Field<?>> OF_DATED_TRANSFER =
@@ -150,17 +116,14 @@ public final class WalletFields {
     }
 
     private static FieldType<String> currencyName() {
-        return FieldTypes.text(
-                "^[^\\x00-\\x1f\\x7f]{1," + NAME_MAX + "}$", NAME_MAX, FieldType.INVALID_FIELD);
+        return FieldTypes.text("^[^\\x00-\\x1f\\x7f]{1," + NAME_MAX + "}$", NAME_MAX, FieldType.INVALID_FIELD);
     }
 
     private static final class DayType implements FieldType<LocalDate> {
         @Override
         public Read<LocalDate> read(String name, Object raw) {
-            Optional<LocalDate> day =
-                    raw instanceof String text ? Note.day(text) : Optional.empty();
-            return day.map(Read::good)
-                    .orElseGet(() -> Read.bad(INVALID_FIELD, name, name + " must be a date"));
+            Optional<LocalDate> day = raw instanceof String text ? Note.day(text) : Optional.empty();
+            return day.map(Read::good).orElseGet(() -> Read.bad(INVALID_FIELD, name, name + " must be a date"));
         }
 
         @Override
@@ -199,10 +162,7 @@ public final class WalletFields {
             }
             return fits && bytes <= BYTES_MAX
                     ? Read.good(new Metadata(texts))
-                    : Read.bad(
-                            METADATA_TOO_LARGE,
-                            name,
-                            name + " holds at most 16 texts of 1 KiB, 4 KiB in all");
+                    : Read.bad(METADATA_TOO_LARGE, name, name + " holds at most 16 texts of 1 KiB, 4 KiB in all");
         }
 
         @Override
@@ -215,10 +175,7 @@ public final class WalletFields {
         }
 
         private static Read<Metadata> notTexts(String name) {
-            return Read.bad(
-                    FieldType.INVALID_FIELD,
-                    name,
-                    name + " must be an object whose values are strings");
+            return Read.bad(FieldType.INVALID_FIELD, name, name + " must be an object whose values are strings");
         }
 
         private static int size(String text) {

@@ -34,8 +34,7 @@ public enum WalletRejection implements Rejection {
     /** No transfer with this id has left this account. */
     TRANSFER_NOT_FOUND(1041, 404, Retry.NEVER, "There is no such transfer"),
     /** The account is not, or no longer, as the request describes it. */
-    ACCOUNT_EXISTS_DIFFERENT(
-            1042, 409, Retry.NEW_ID, "The account already exists with different fields"),
+    ACCOUNT_EXISTS_DIFFERENT(1042, 409, Retry.NEW_ID, "The account already exists with different fields"),
     /** The account's version differs from {@code if_version}. */
     VERSION_MISMATCH(1043, 409, Retry.NEVER, "The account has changed since this version"),
     /** The account's state or use does not allow it. */
@@ -43,13 +42,11 @@ public enum WalletRejection implements Rejection {
     /** Only an empty account can be closed. */
     ACCOUNT_NOT_EMPTY(1045, 409, Retry.LATER, "The account is not empty"),
     /** The code is registered with another scale or name. */
-    CURRENCY_EXISTS_DIFFERENT(
-            1046, 409, Retry.NEVER, "The currency already exists with a different scale or name"),
+    CURRENCY_EXISTS_DIFFERENT(1046, 409, Retry.NEVER, "The currency already exists with a different scale or name"),
     /** The currency registry is full. */
     CURRENCIES_EXHAUSTED(1047, 409, Retry.NEVER, "No more currencies can be registered"),
     /** A transfer that has moved nothing cannot be reversed. */
-    TRANSFER_NOT_SETTLED(
-            1053, 409, Retry.LATER, "The transfer did not succeed, so it cannot be reversed"),
+    TRANSFER_NOT_SETTLED(1053, 409, Retry.LATER, "The transfer did not succeed, so it cannot be reversed"),
     /** The account has no hold with this id. */
     HOLD_NOT_FOUND(1049, 404, Retry.NEVER, "There is no such hold"),
     /** The hold has ended with a capture. */
@@ -59,8 +56,7 @@ public enum WalletRejection implements Rejection {
     /** The hold has expired. */
     HOLD_EXPIRED(1052, 409, Retry.NEVER, "The hold has expired"),
     /** The id was used with another body; its first outcome stands. */
-    IDEMPOTENCY_MISMATCH(
-            1048, 422, Retry.NEW_ID, "The idempotency key was used for a different request"),
+    IDEMPOTENCY_MISMATCH(1048, 422, Retry.NEW_ID, "The idempotency key was used for a different request"),
     /** The source account does not exist. */
     SOURCE_NOT_FOUND(1025, 422, Retry.NEW_ID, "The source account does not exist"),
     /** The destination account does not exist. */
@@ -82,11 +78,9 @@ public enum WalletRejection implements Rejection {
     /** The hold names another account as its receiver. */
     HOLD_FOR_ANOTHER_ACCOUNT(1034, 422, Retry.NEW_ID, "The hold is for another account"),
     /** The capture exceeds the remainder of the hold. */
-    CAPTURE_EXCEEDS_HOLD(
-            1035, 422, Retry.NEW_ID, "The capture exceeds the remaining amount of the hold"),
+    CAPTURE_EXCEEDS_HOLD(1035, 422, Retry.NEW_ID, "The capture exceeds the remaining amount of the hold"),
     /** The reversal exceeds the unreversed part of the transfer. */
-    REVERSAL_EXCEEDS_ORIGINAL(
-            1036, 422, Retry.NEW_ID, "The reversal exceeds the remaining amount of the transfer"),
+    REVERSAL_EXCEEDS_ORIGINAL(1036, 422, Retry.NEW_ID, "The reversal exceeds the remaining amount of the transfer"),
     /** The cancel reached a participant before the try. */
     TRANSFER_CANCELLED(1037, 422, Retry.NEW_ID, "The transfer was cancelled"),
     /** A leg places a hold under an id that its payer has used already. */

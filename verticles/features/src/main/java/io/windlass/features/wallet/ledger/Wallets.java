@@ -75,8 +75,7 @@ public abstract class Wallets implements ChannelState {
      *
      * @param isTried whether it uses TC/C
      */
-    public abstract WalletEvent crossing(
-            Transfer transfer, boolean isTried, int partition, Moment moment);
+    public abstract WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment);
 
     /** The notices that external consumers get of an event. */
     public abstract List<Notice> notices(WalletEvent event, Moment moment);
@@ -166,8 +165,7 @@ public abstract class Wallets implements ChannelState {
 
     /** The name hash of an existing account. */
     public Id128 nameOf(long handle) {
-        return new Id128(
-                accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
+        return new Id128(accounts.word(handle, AccountRow.NAME), accounts.word(handle, AccountRow.NAME + 1));
     }
 
     /** The number of the currency of an existing account. */
@@ -271,8 +269,7 @@ public abstract class Wallets implements ChannelState {
     }
 
     public Currency currency(int number) {
-        return findCurrency(number)
-                .orElseThrow(() -> new Invariant("an account has a currency that has no row"));
+        return findCurrency(number).orElseThrow(() -> new Invariant("an account has a currency that has no row"));
     }
 
     /** Returns all currencies by number. Reads the whole table, so avoid it on hot paths. */

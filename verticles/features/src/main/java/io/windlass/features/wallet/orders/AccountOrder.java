@@ -20,13 +20,7 @@ public record AccountOrder(int tenant, TransferOrder.Party account, int currency
     /** Sends the order, as {@link TransferOrder#send} does. */
     public void send(Channels channels, Moment moment) {
         OpenAccount opening =
-                new OpenAccount(
-                        tenant,
-                        account.accountId(),
-                        currency,
-                        AccountKind.SYSTEM,
-                        0,
-                        Metadata.NONE);
+                new OpenAccount(tenant, account.accountId(), currency, AccountKind.SYSTEM, 0, Metadata.NONE);
         channels.send(
                 moment,
                 ChannelAddress.of(account.partition(), Crossings.SYSTEM),

@@ -22,14 +22,14 @@ public record Denomination(int currency, String code, int scale) {
     public static Read<Denomination> of(Request request, String field, String code) {
         Optional<Currency> found = request.shared(Catalog.class).find(code);
         return found.isPresent()
-                ? Read.good(new Denomination(found.get().number(), code, found.get().scale()))
+                ? Read.good(
+                        new Denomination(found.get().number(), code, found.get().scale()))
                 : Read.bad(Amounts.UNKNOWN_CURRENCY, field, code + " is not a known currency");
     }
 
     /** A currency of ISO 4217, for code that has no request. */
     public static Optional<Denomination> ofIso(String code) {
-        return Iso4217.find(code)
-                .map(found -> new Denomination(found.number(), code, found.scale()));
+        return Iso4217.find(code).map(found -> new Denomination(found.number(), code, found.scale()));
     }
 
     /** The field type of amounts: decimal text, which {@link #units} converts. */

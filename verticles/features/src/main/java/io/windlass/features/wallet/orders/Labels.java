@@ -54,10 +54,7 @@ public record Labels(Metadata metadata) implements Document {
     public static final class LabelsType implements FieldType<Labels> {
         @Override
         public Read<Labels> read(String name, Object raw) {
-            return WalletFields.METADATA
-                    .type()
-                    .read(name, raw)
-                    .then(read -> Read.good(new Labels(read)));
+            return WalletFields.METADATA.type().read(name, raw).then(read -> Read.good(new Labels(read)));
         }
 
         @Override

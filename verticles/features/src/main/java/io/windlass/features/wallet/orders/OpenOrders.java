@@ -28,8 +28,7 @@ public final class OpenOrders {
     }
 
     /** Sends the outcome of a transfer to the feature that ordered it, if any. */
-    public void tell(
-            Id128 source, Id128 transfer, Optional<WalletRejection> rejection, Moment moment) {
+    public void tell(Id128 source, Id128 transfer, Optional<WalletRejection> rejection, Moment moment) {
         if (ordered.count() == 0) {
             return;
         }

@@ -19,8 +19,7 @@ import java.util.List;
  * @param opening the request
  */
 @Message(value = 0x0171, format = 2)
-public record OrderAccount(Arrival arrival, OpenAccount opening)
-        implements WalletCommand, ChannelCommand<Wallets> {
+public record OrderAccount(Arrival arrival, OpenAccount opening) implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         if (!state.hasCurrency(opening.currency())) {

@@ -22,22 +22,19 @@ import io.windlass.kernel.rule.Outcome;
  * @param partition the partition of the destination account
  */
 @Message(value = 0x0170, format = 2)
-public record OrderTransfer(
-        Arrival arrival, int answer, String subject, Transfer transfer, int partition)
+public record OrderTransfer(Arrival arrival, int answer, String subject, Transfer transfer, int partition)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {
         if (!state.hasCurrency(transfer.currency())) {
             return ChannelCommand.early("the currency");
         }
-        Outcome<Wallets> outcome =
-                transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
+        Outcome<Wallets> outcome = transfer.decideEarly(state, moment).orElseGet(() -> decideNew(state, moment));
         if (outcome instanceof Outcome.Logged<Wallets> logged) {
             return logged.behind(TransferOrdered.with(this, logged.events().get(0)));
         }
         boolean isLater =
-                outcome instanceof Outcome.Answered<Wallets> answered
-                        && answered.answer() instanceof Unavailable;
+                outcome instanceof Outcome.Answered<Wallets> answered && answered.answer() instanceof Unavailable;
         return isLater ? outcome : Outcome.logged(TransferOrdered.withUsedId(this));
     }
 
@@ -56,8 +53,6 @@ public record OrderTransfer(
         if (partition != moment.partition()) {
             return new TransferAcross(transfer, partition, false).decideNew(state, moment);
         }
-        return transfer.note().isEmpty()
-                ? transfer.decideNew(state)
-                : new NotedTransfer(transfer).decideNew(state);
+        return transfer.note().isEmpty() ? transfer.decideNew(state) : new NotedTransfer(transfer).decideNew(state);
     }
 }

@@ -20,8 +20,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param subject a correlation id, returned with the outcome
  */
 public record Ordered(Id id, int from, int answer, String subject) {
-    public static final RecordTable<Id, Ordered> ROWS =
-            RecordTable.of("ordered-transfers", Id.class, Ordered.class);
+    public static final RecordTable<Id, Ordered> ROWS = RecordTable.of("ordered-transfers", Id.class, Ordered.class);
 
     /** Identifies a transfer by its source account and its own id. */
     record Id(long sourceHigh, long sourceLow, long high, long low) {
@@ -41,14 +40,12 @@ public record Ordered(Id id, int from, int answer, String subject) {
 
     /** Sends the outcome to the orderer; see {@link TransferOutcome}. */
     void tell(Channels channels, Moment moment, int refusal, long available, long sequence) {
-        TransferOutcome outcome =
-                new TransferOutcome(subject, refusal, available, moment.partition(), sequence);
+        TransferOutcome outcome = new TransferOutcome(subject, refusal, available, moment.partition(), sequence);
         channels.send(moment, from, arrival -> new Telling(answer, arrival, outcome));
     }
 
     /** Encodes the orderer's reply command; the wallet knows only its layout. */
-    private record Telling(int type, Arrival arrival, TransferOutcome outcome)
-            implements Command<Wallets> {
+    private record Telling(int type, Arrival arrival, TransferOutcome outcome) implements Command<Wallets> {
         @Override
         public void write(Sink sink) {
             arrival.write(sink);

@@ -20,13 +20,11 @@ public final class PostedBalances {
         Map<Id128, String> wanted = new HashMap<>();
         accountIds.forEach(id -> wanted.put(Hashes.ofTenantText(tenant, id), id));
         Map<String, Long> posted = new HashMap<>();
-        cut.forEach(
-                AccountRow.ROWS,
-                row -> {
-                    if (wanted.containsKey(row.name())) {
-                        posted.put(wanted.get(row.name()), row.standing().posted());
-                    }
-                });
+        cut.forEach(AccountRow.ROWS, row -> {
+            if (wanted.containsKey(row.name())) {
+                posted.put(wanted.get(row.name()), row.standing().posted());
+            }
+        });
         return posted;
     }
 }

@@ -26,14 +26,7 @@ import java.util.Optional;
  * @param currency see {@link Denomination#currency}
  */
 public record TransferOrder(
-        int answer,
-        String subject,
-        String id,
-        int tenant,
-        Party from,
-        Party to,
-        long amount,
-        int currency) {
+        int answer, String subject, String id, int tenant, Party from, Party to, long amount, int currency) {
     /**
      * An account and its partition.
      *
@@ -64,15 +57,14 @@ public record TransferOrder(
 
     /** Sends the order with the description and the metadata of its transfer. */
     public void send(Channels channels, Moment moment, String description, Labels labels) {
-        Transfer transfer =
-                new Transfer(
-                        CommandId.of(id),
-                        tenant,
-                        AccountId.of(tenant, from.accountId),
-                        AccountId.of(tenant, to.accountId),
-                        amount,
-                        currency,
-                        new Note(description, labels.metadata(), Optional.empty()));
+        Transfer transfer = new Transfer(
+                CommandId.of(id),
+                tenant,
+                AccountId.of(tenant, from.accountId),
+                AccountId.of(tenant, to.accountId),
+                amount,
+                currency,
+                new Note(description, labels.metadata(), Optional.empty()));
         channels.send(
                 moment,
                 ChannelAddress.of(from.partition, Crossings.SYSTEM),

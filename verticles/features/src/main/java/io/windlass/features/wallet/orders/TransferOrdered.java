@@ -21,8 +21,7 @@ import io.windlass.kernel.rule.Moment;
  * @param available the source's available balance if funds were insufficient
  */
 @Message(value = 0x01F0, format = Crossings.FORMAT)
-public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long available)
-        implements WalletEvent {
+public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, long available) implements WalletEvent {
     /** Creates the event that precedes {@code next}, the result of the order. */
     static TransferOrdered with(OrderTransfer cause, Event<Wallets> next) {
         if (next instanceof TransferRefused no) {

@@ -17,8 +17,7 @@ import java.util.Optional;
  * @param partition that of the source account
  * @param sequence the event there that has ended the transfer
  */
-public record TransferOutcome(
-        String subject, int refusal, long available, int partition, long sequence) {
+public record TransferOutcome(String subject, int refusal, long available, int partition, long sequence) {
     /** The reason for the refusal; empty on success. */
     public Optional<Rejection> rejection() {
         return refusal == 0 ? Optional.empty() : Optional.of(WalletRejection.of(refusal));
@@ -31,7 +30,6 @@ public record TransferOutcome(
 
     /** Reads what {@link #write} wrote. */
     public static TransferOutcome read(Source source) {
-        return new TransferOutcome(
-                source.text(), source.u16(), source.u64(), source.u32(), source.u64());
+        return new TransferOutcome(source.text(), source.u16(), source.u64(), source.u32(), source.u64());
     }
 }

@@ -9,14 +9,13 @@ import java.util.TreeMap;
 
 /** The wire numbers of the error codes for malformed transfers; never reused. */
 public final class MalformedCodes {
-    private static final Map<String, Integer> NUMBERS =
-            Map.of(
-                    Transfer.SAME_ACCOUNT, 1_100,
-                    Amounts.UNKNOWN_CURRENCY, 1_101,
-                    Amounts.NOT_POSITIVE, 1_102,
-                    Transfer.ID_IN_FUTURE, 1_103,
-                    PackedTransfers.UNKNOWN_HANDLE, 1_104,
-                    PackedTransfers.UNSUPPORTED, 1_105);
+    private static final Map<String, Integer> NUMBERS = Map.of(
+            Transfer.SAME_ACCOUNT, 1_100,
+            Amounts.UNKNOWN_CURRENCY, 1_101,
+            Amounts.NOT_POSITIVE, 1_102,
+            Transfer.ID_IN_FUTURE, 1_103,
+            PackedTransfers.UNKNOWN_HANDLE, 1_104,
+            PackedTransfers.UNSUPPORTED, 1_105);
 
     private MalformedCodes() {}
 

@@ -26,8 +26,7 @@ import java.util.OptionalInt;
  * @param handles little-endian; never changed
  */
 @Message(value = 0x0151, format = ReadCommand.FORMAT)
-public record NameAccounts(int tenant, ByteBuffer handles)
-        implements WalletCommand, ReadCommand<Wallets> {
+public record NameAccounts(int tenant, ByteBuffer handles) implements WalletCommand, ReadCommand<Wallets> {
     private static final int USUAL_BYTES = 40;
 
     @Override
@@ -64,14 +63,12 @@ public record NameAccounts(int tenant, ByteBuffer handles)
     /** The bytes of a successful answer. */
     static byte[] names(Answer.Accepted answer) {
         String[] text = {""};
-        answer.document()
-                .write(
-                        new PartialWriter() {
-                            @Override
-                            public void text(String name, String value) {
-                                text[0] = value;
-                            }
-                        });
+        answer.document().write(new PartialWriter() {
+            @Override
+            public void text(String name, String value) {
+                text[0] = value;
+            }
+        });
         return Base64.getDecoder().decode(text[0]);
     }
 

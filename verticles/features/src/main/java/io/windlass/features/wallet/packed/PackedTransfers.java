@@ -77,15 +77,14 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
                     && isPlain(index)
                     && word(index, TransferLayout.AMOUNT_AT) > 0) {
                 long debit = word(index, TransferLayout.DEBIT_AT);
-                striped.add(
-                        new StripedItems.Item(
-                                index,
-                                id(index),
-                                debit,
-                                word(index, TransferLayout.CREDIT_AT),
-                                currency(index),
-                                partitionOf(debit, partitions),
-                                partition(index, partitions)));
+                striped.add(new StripedItems.Item(
+                        index,
+                        id(index),
+                        debit,
+                        word(index, TransferLayout.CREDIT_AT),
+                        currency(index),
+                        partitionOf(debit, partitions),
+                        partition(index, partitions)));
             }
         }
         return striped;
@@ -126,16 +125,13 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         if (payees == NO_PAYEES) {
             payees = new Payees(count());
         }
-        payees.expect(
-                index, first + partitionOf(word(index, TransferLayout.CREDIT_AT), partitions));
+        payees.expect(index, first + partitionOf(word(index, TransferLayout.CREDIT_AT), partitions));
         return partitionOf(word(index, TransferLayout.DEBIT_AT), partitions);
     }
 
     @Override
     public int reads(int index, int partitions) {
-        return isAcross(index)
-                ? partitionOf(word(index, TransferLayout.CREDIT_AT), partitions)
-                : NOBODY;
+        return isAcross(index) ? partitionOf(word(index, TransferLayout.CREDIT_AT), partitions) : NOBODY;
     }
 
     @Override
@@ -190,17 +186,14 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         long credit = handle(state, index, TransferLayout.CREDIT_AT);
         long amount = word(index, TransferLayout.AMOUNT_AT);
         CommandId id = id(index);
-        boolean isUsual =
-                isPlain(index)
-                        && amount > 0
-                        && debit != credit
-                        && state.view(debit, source)
-                        && state.view(credit, destination)
-                        && source.tenant() == caller().tenant()
-                        && destination.tenant() == caller().tenant();
-        return isUsual
-                ? Transfer.usual(state, id, amount, currency(index), moment)
-                : Optional.empty();
+        boolean isUsual = isPlain(index)
+                && amount > 0
+                && debit != credit
+                && state.view(debit, source)
+                && state.view(credit, destination)
+                && source.tenant() == caller().tenant()
+                && destination.tenant() == caller().tenant();
+        return isUsual ? Transfer.usual(state, id, amount, currency(index), moment) : Optional.empty();
     }
 
     private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
@@ -211,26 +204,16 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         }
         CommandId id = id(index);
         int partition = payees.partition(index);
-        if (!Crossings.isUsual(
-                state, id, amount, currency(index), payees.name(index), partition, moment)) {
+        if (!Crossings.isUsual(state, id, amount, currency(index), payees.name(index), partition, moment)) {
             return Optional.empty();
         }
-        Voucher voucher =
-                Voucher.of(
-                        id.value(),
-                        caller().tenant(),
-                        currency(index),
-                        amount,
-                        state.idBytesOf(debit),
-                        payees.idBytes(index));
-        return Optional.of(
-                RunTransfers.first(
-                        state, voucher, payees.name(index), isTried(index), partition, moment));
+        Voucher voucher = Voucher.of(
+                id.value(), caller().tenant(), currency(index), amount, state.idBytesOf(debit), payees.idBytes(index));
+        return Optional.of(RunTransfers.first(state, voucher, payees.name(index), isTried(index), partition, moment));
     }
 
     private boolean isTried(int index) {
-        return u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT)
-                == TransferLayout.TCC;
+        return u8(bytes(), index * TransferLayout.BYTES + TransferLayout.FLAGS_AT) == TransferLayout.TCC;
     }
 
     @Override
@@ -246,9 +229,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         long credit = handle(state, index, TransferLayout.CREDIT_AT);
         if (!isOwn(state, debit)) {
             return Read.bad(
-                    UNKNOWN_HANDLE,
-                    "debit",
-                    "no account has the handle " + word(index, TransferLayout.DEBIT_AT));
+                    UNKNOWN_HANDLE, "debit", "no account has the handle " + word(index, TransferLayout.DEBIT_AT));
         }
         boolean isAcross = isAcross(index);
         if (isAcross && !payees.isRead(index)) {
@@ -256,17 +237,11 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         }
         if (isAcross ? !payees.exists(index) : !isOwn(state, credit)) {
             return Read.bad(
-                    UNKNOWN_HANDLE,
-                    "credit",
-                    "no account has the handle " + word(index, TransferLayout.CREDIT_AT));
+                    UNKNOWN_HANDLE, "credit", "no account has the handle " + word(index, TransferLayout.CREDIT_AT));
         }
-        AccountId to =
-                isAcross
-                        ? payees.id(index)
-                        : new AccountId(state.idOf(credit), state.nameOf(credit));
+        AccountId to = isAcross ? payees.id(index) : new AccountId(state.idOf(credit), state.nameOf(credit));
         AccountId from = new AccountId(state.idOf(debit), state.nameOf(debit));
-        Transfer transfer =
-                new Transfer(id(index), caller().tenant(), from, to, amount, currency(index));
+        Transfer transfer = new Transfer(id(index), caller().tenant(), from, to, amount, currency(index));
         if (!isAcross) {
             return Read.good(transfer);
         }
@@ -283,9 +258,12 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
             return;
         }
         Transferred done = (Transferred) event;
-        long from =
-                isStriped(index, TransferLayout.DEBIT_AT) ? Settled.STRIPED : done.from().posted();
-        long to = isStriped(index, TransferLayout.CREDIT_AT) ? Settled.STRIPED : done.to().posted();
+        long from = isStriped(index, TransferLayout.DEBIT_AT)
+                ? Settled.STRIPED
+                : done.from().posted();
+        long to = isStriped(index, TransferLayout.CREDIT_AT)
+                ? Settled.STRIPED
+                : done.to().posted();
         results.done(index, from, to, moment, false);
     }
 
@@ -304,9 +282,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         int at = index * TransferLayout.BYTES;
         return u8(bytes(), at + TransferLayout.OP_AT) == TransferLayout.TRANSFER
                 && (u8(bytes(), at + TransferLayout.FLAGS_AT) & ~TransferLayout.TCC) == 0
-                && (u16(bytes(), at + TransferLayout.CODE_AT)
-                                | u16(bytes(), at + TransferLayout.RESERVED_AT))
-                        == 0
+                && (u16(bytes(), at + TransferLayout.CODE_AT) | u16(bytes(), at + TransferLayout.RESERVED_AT)) == 0
                 && (u64(bytes(), at + TransferLayout.TTL_SECONDS_AT)
                                 | u64(bytes(), at + TransferLayout.METADATA_HASH_AT))
                         == 0;

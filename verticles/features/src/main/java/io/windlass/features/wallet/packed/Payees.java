@@ -57,9 +57,7 @@ final class Payees {
 
     Id128 name(int index) {
         int at = starts[index] + length(index);
-        return new Id128(
-                LittleEndian.u64(answers[index], at),
-                LittleEndian.u64(answers[index], at + Long.BYTES));
+        return new Id128(LittleEndian.u64(answers[index], at), LittleEndian.u64(answers[index], at + Long.BYTES));
     }
 
     AccountId id(int index) {

@@ -34,14 +34,7 @@ final class StripedItems {
      * @param home the index of the partition of the payer's name
      * @param partition the index of the partition that decides it
      */
-    record Item(
-            int index,
-            CommandId id,
-            long debit,
-            long credit,
-            int currency,
-            int home,
-            int partition) {}
+    record Item(int index, CommandId id, long debit, long credit, int currency, int home, int partition) {}
 
     StripedItems(int tenant) {
         this.tenant = tenant;
@@ -53,55 +46,48 @@ final class StripedItems {
 
     /** The steps before the frame is routed; empty if there is no item. */
     Optional<Plan<Wallets>> plan(int first, ObjIntConsumer<Answer> onRefused) {
-        return items.isEmpty()
-                ? Optional.empty()
-                : Optional.of(partitions -> resolve(partitions, first, onRefused));
+        return items.isEmpty() ? Optional.empty() : Optional.of(partitions -> resolve(partitions, first, onRefused));
     }
 
-    private Plan.Step<Wallets> resolve(
-            int partitions, int first, ObjIntConsumer<Answer> onRefused) {
+    private Plan.Step<Wallets> resolve(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
         Id128[] payers = new Id128[items.size()];
         Map<Integer, List<Integer>> byPartition = new TreeMap<>();
         for (int i = 0; i < payers.length; i++) {
-            byPartition.computeIfAbsent(items.get(i).partition, none -> new ArrayList<>()).add(i);
+            byPartition
+                    .computeIfAbsent(items.get(i).partition, none -> new ArrayList<>())
+                    .add(i);
         }
         Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
-        byPartition.forEach(
-                (partition, indexes) -> questions.put(partition, findPayers(indexes, payers)));
-        return new Plan.Ask<>(
-                questions,
-                answer -> {
-                    GuardedBatch batch = new GuardedBatch();
-                    for (int i = 0; i < payers.length; i++) {
-                        Item item = items.get(i);
-                        if (!(answer instanceof Answer.Accepted)) {
-                            onRefused.accept(answer, item.index);
-                        } else if (payers[i] != null) {
-                            batch.add(
-                                    item.index,
-                                    new IdUse(
-                                            item.id,
-                                            item.partition,
-                                            List.of(new IdUse.Payer(payers[i], item.home, true)),
-                                            Optional.empty()));
-                        }
-                    }
-                    return batch.claim(partitions, first, onRefused);
-                });
+        byPartition.forEach((partition, indexes) -> questions.put(partition, findPayers(indexes, payers)));
+        return new Plan.Ask<>(questions, answer -> {
+            GuardedBatch batch = new GuardedBatch();
+            for (int i = 0; i < payers.length; i++) {
+                Item item = items.get(i);
+                if (!(answer instanceof Answer.Accepted)) {
+                    onRefused.accept(answer, item.index);
+                } else if (payers[i] != null) {
+                    batch.add(
+                            item.index,
+                            new IdUse(
+                                    item.id,
+                                    item.partition,
+                                    List.of(new IdUse.Payer(payers[i], item.home, true)),
+                                    Optional.empty()));
+                }
+            }
+            return batch.claim(partitions, first, onRefused);
+        });
     }
 
     private BoundLookup<Wallets> findPayers(List<Integer> indexes, Id128[] payers) {
-        return new FindPayers(tenant, indexes.stream().map(items::get).toList())
-                .into(
-                        found -> {
-                            for (int i = 0; i < found.size(); i++) {
-                                payers[indexes.get(i)] = found.get(i).orElse(null);
-                            }
-                        });
+        return new FindPayers(tenant, indexes.stream().map(items::get).toList()).into(found -> {
+            for (int i = 0; i < found.size(); i++) {
+                payers[indexes.get(i)] = found.get(i).orElse(null);
+            }
+        });
     }
 
-    private record FindPayers(int tenant, List<Item> items)
-            implements RowLookup<Wallets, List<Optional<Id128>>> {
+    private record FindPayers(int tenant, List<Item> items) implements RowLookup<Wallets, List<Optional<Id128>>> {
         @Override
         public List<Optional<Id128>> read(Wallets state, Moment now) {
             return items.stream().map(item -> payer(item, state)).toList();

@@ -28,8 +28,7 @@ public final class TransferPacking implements Packing<Wallets> {
     private static final int STRATEGY = WalletFields.OF_TRANSFER.indexOf(WalletFields.STRATEGY);
     private static final int WAIT = WalletFields.OF_TRANSFER.indexOf(WalletFields.WAIT);
 
-    private static final int DESCRIPTION =
-            WalletFields.OF_TRANSFER.indexOf(WalletFields.DESCRIPTION);
+    private static final int DESCRIPTION = WalletFields.OF_TRANSFER.indexOf(WalletFields.DESCRIPTION);
     private static final int METADATA = WalletFields.OF_TRANSFER.indexOf(WalletFields.METADATA);
 
     /** Shared by all batches: accounts recur, and hashing an id is as costly as parsing it. */
@@ -51,10 +50,7 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public boolean add() {
-        if (texts.isSet(STRATEGY)
-                || texts.isSet(WAIT)
-                || texts.isSet(DESCRIPTION)
-                || texts.isSet(METADATA)) {
+        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(DESCRIPTION) || texts.isSet(METADATA)) {
             return false;
         }
         CharSequence amount = texts.view(AMOUNT);
@@ -77,9 +73,7 @@ public final class TransferPacking implements Packing<Wallets> {
     /** Parses a transaction id; a UUID needs no further validation. */
     private static Optional<CommandId> id(CharSequence words) {
         Optional<CommandId> uuid = CommandId.ofUuid(words);
-        return uuid.isPresent() || !WalletFields.USUAL_ID.matches(words)
-                ? uuid
-                : Optional.of(CommandId.of(words));
+        return uuid.isPresent() || !WalletFields.USUAL_ID.matches(words) ? uuid : Optional.of(CommandId.of(words));
     }
 
     /**

@@ -24,15 +24,13 @@ public final class WalletPacked {
 
     private static final int SCALE_SHIFT = 16;
 
-    public static final List<PackedKind<Wallets>> ALL =
-            List.of(
-                    new PackedKind<>(
-                            TRANSFERS,
-                            Endpoint.Scope.WRITE,
-                            TransferLayout.BYTES,
-                            ResultLayout.BYTES,
-                            PackedTransfers::open,
-                            WalletPacked::handleOf));
+    public static final List<PackedKind<Wallets>> ALL = List.of(new PackedKind<>(
+            TRANSFERS,
+            Endpoint.Scope.WRITE,
+            TransferLayout.BYTES,
+            ResultLayout.BYTES,
+            PackedTransfers::open,
+            WalletPacked::handleOf));
 
     private WalletPacked() {}
 
@@ -41,8 +39,7 @@ public final class WalletPacked {
      * bits).
      */
     private static Verb.Inquiry<Wallets> handleOf(int tenant, String accountId) {
-        return new Verb.Inquiry<>(
-                Route.of(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
+        return new Verb.Inquiry<>(Route.of(tenant, accountId), new FindHandle(tenant, accountId).asQuestion());
     }
 
     private record FindHandle(int tenant, String accountId) implements Lookup<Wallets, Void> {
@@ -59,10 +56,9 @@ public final class WalletPacked {
         }
         long handle = view.handle() | (state.stripes().has(view.name()) ? Stripes.HANDLE_BIT : 0);
         long detail = view.currency() | (long) state.scaleOf(view.currency()) << SCALE_SHIFT;
-        return Answer.done(
-                out -> {
-                    out.number("handle", handle);
-                    out.number("detail", detail);
-                });
+        return Answer.done(out -> {
+            out.number("handle", handle);
+            out.number("detail", detail);
+        });
     }
 }

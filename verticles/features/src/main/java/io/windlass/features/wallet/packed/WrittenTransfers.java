@@ -140,9 +140,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
                 batch.add(index, transfer, catalog.route(transfer), partitions);
             }
         }
-        return batch.isEmpty()
-                ? Optional.empty()
-                : Optional.of(any -> batch.claim(partitions, first, this::refuse));
+        return batch.isEmpty() ? Optional.empty() : Optional.of(any -> batch.claim(partitions, first, this::refuse));
     }
 
     private void refuse(Answer answer, int index) {
@@ -170,7 +168,8 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
             records.put(index, intent);
             return intent.route().partition(partitions).orElse(SEVERAL);
         }
-        long other = (long) first + Route.of(tenant, to(index)).partition(partitions).orElseThrow();
+        long other =
+                (long) first + Route.of(tenant, to(index)).partition(partitions).orElseThrow();
         words[index * WORDS + KIND] |= other << PARTITION_SHIFT;
         return Route.of(tenant, from(index)).partition(partitions).orElseThrow();
     }
@@ -181,9 +180,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
             return record(index).touch(state);
         }
         Id128 source = pair(index, FROM);
-        return state.touchName(source)
-                ^ state.touchName(pair(index, TO))
-                ^ state.needId(source, pair(index, ID));
+        return state.touchName(source) ^ state.touchName(pair(index, TO)) ^ state.needId(source, pair(index, ID));
     }
 
     @Override
@@ -204,26 +201,24 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (kind(index) != RECORD && partition(index) != 0) {
             return usualAcross(state, index, moment);
         }
-        boolean isThere =
-                kind(index) != RECORD
-                        && view(state, index, FROM_HANDLE, FROM, state.debited())
-                        && view(state, index, TO_HANDLE, TO, state.credited());
+        boolean isThere = kind(index) != RECORD
+                && view(state, index, FROM_HANDLE, FROM, state.debited())
+                && view(state, index, TO_HANDLE, TO, state.credited());
         return isThere
                 ? Transfer.usual(state, id(index), word(index, AMOUNT), currency(index), moment)
                 : Optional.empty();
     }
 
     private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
-        boolean isUsual =
-                view(state, index, FROM_HANDLE, FROM, state.debited())
-                        && Crossings.isUsual(
-                                state,
-                                id(index),
-                                word(index, AMOUNT),
-                                currency(index),
-                                pair(index, TO),
-                                partition(index),
-                                moment);
+        boolean isUsual = view(state, index, FROM_HANDLE, FROM, state.debited())
+                && Crossings.isUsual(
+                        state,
+                        id(index),
+                        word(index, AMOUNT),
+                        currency(index),
+                        pair(index, TO),
+                        partition(index),
+                        moment);
         return isUsual
                 ? Optional.of(state.crossing(transfer(index), false, partition(index), moment))
                 : Optional.empty();
@@ -246,10 +241,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     @Override
     public void logged(int index, Event<Wallets> event, Moment moment) {
         if (event instanceof SourceStepped step && step.isBeginning()) {
-            outcomes.answered(
-                    index,
-                    new Answer.Accepted(Answer.Success.PENDING, new Begun(id(index), moment)),
-                    false);
+            outcomes.answered(index, new Answer.Accepted(Answer.Success.PENDING, new Begun(id(index), moment)), false);
             outcomes.stands(index, moment.partition(), moment.sequence());
         } else {
             outcomes.done(index, moment);

@@ -30,13 +30,7 @@ import java.util.function.Consumer;
  */
 @Message(value = DestinationStepped.TYPE, format = Crossings.RUNS_FORMAT)
 public record DestinationStepped(
-        Demand demand,
-        int code,
-        Link link,
-        Optional<Posting> account,
-        long answered,
-        long payer,
-        Voucher voucher)
+        Demand demand, int code, Link link, Optional<Posting> account, long answered, long payer, Voucher voucher)
         implements WalletEvent, RunEvent<Wallets> {
     public static final int TYPE = 0x01D1;
 
@@ -64,8 +58,7 @@ public record DestinationStepped(
         }
         state.post(account.get(), moment.sequence());
         if (demand != Demand.TRY) {
-            state.crossings()
-                    .book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount());
+            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), -voucher.amount());
             if (voucher.hasNote()) {
                 state.reversals().take(voucher.transfer());
             }

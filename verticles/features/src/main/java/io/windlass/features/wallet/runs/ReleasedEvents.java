@@ -44,9 +44,9 @@ final class ReleasedEvents {
         int other = event.link().other();
         return switch (event.kind()) {
             case RESERVED ->
-                    new TransferReserved(
-                            new TransferAcross(transfer, other, true),
-                            touched(event.account().orElseThrow()));
+                new TransferReserved(
+                        new TransferAcross(transfer, other, true),
+                        touched(event.account().orElseThrow()));
             case SETTLED -> settled(event, transfer);
             default -> ofTcc(event, GroupTransfer.single(transfer, other, true));
         };
@@ -56,15 +56,14 @@ final class ReleasedEvents {
         Mark begun = event.marks().get(0);
         Mark verdict = event.verdict();
         int other = event.link().other();
-        EndTransfer end =
-                new EndTransfer(
-                        arrival(other, verdict.sequence()),
-                        transfer.from().name(),
-                        transfer.id().value(),
-                        WalletRejection.ofLoggedOrNone(event.code()),
-                        verdict.balance(),
-                        verdict.sequence(),
-                        verdict.timeNanos());
+        EndTransfer end = new EndTransfer(
+                arrival(other, verdict.sequence()),
+                transfer.from().name(),
+                transfer.id().value(),
+                WalletRejection.ofLoggedOrNone(event.code()),
+                verdict.balance(),
+                verdict.sequence(),
+                verdict.timeNanos());
         return new TransferEnded(
                 end,
                 transfer,
@@ -86,16 +85,9 @@ final class ReleasedEvents {
         List<Mark> marks = event.marks();
         Moment begun = marks.get(0).in(event.link().here());
         boolean isCancelled = event.kind() == SourceStepped.Kind.CANCELLED;
-        HearBranch last =
-                heard(
-                        group,
-                        isCancelled ? OpenGroup.Kind.REFUSED : OpenGroup.Kind.CONFIRMED,
-                        event.verdict(),
-                        event.code());
-        OpenGroup before =
-                isCancelled
-                        ? OpenGroup.of(group, begun)
-                        : decided(group, begun, marks.get(1), marks.get(2));
+        HearBranch last = heard(
+                group, isCancelled ? OpenGroup.Kind.REFUSED : OpenGroup.Kind.CONFIRMED, event.verdict(), event.code());
+        OpenGroup before = isCancelled ? OpenGroup.of(group, begun) : decided(group, begun, marks.get(1), marks.get(2));
         return new GroupEvent.GroupEnded(last, before.heard(last), postings);
     }
 
@@ -106,8 +98,7 @@ final class ReleasedEvents {
                 .confirmed(decided.balance(), decided.in(begun.partition()));
     }
 
-    private static HearBranch heard(
-            GroupTransfer group, OpenGroup.Kind kind, Mark verdict, int code) {
+    private static HearBranch heard(GroupTransfer group, OpenGroup.Kind kind, Mark verdict, int code) {
         int other = group.legs().get(0).to();
         return new HearBranch(
                 arrival(other, verdict.sequence()),
@@ -132,11 +123,8 @@ final class ReleasedEvents {
         OpenGroup.Id id = OpenGroup.Id.of(transfer);
         return event.demand() == Demand.TRY
                 ? new BranchTried(
-                        new TryBranch(arrival, id, transfer.tenant(), shares),
-                        failure(event.code()),
-                        postings)
-                : new BranchEnded(
-                        new EndBranch(arrival, id, transfer.tenant(), true), shares, postings);
+                        new TryBranch(arrival, id, transfer.tenant(), shares), failure(event.code()), postings)
+                : new BranchEnded(new EndBranch(arrival, id, transfer.tenant(), true), shares, postings);
     }
 
     /** A step has no number in a channel; its sequence stands for one. */
@@ -145,8 +133,7 @@ final class ReleasedEvents {
     }
 
     private static Optional<FailedLeg> failure(int code) {
-        return WalletRejection.ofLoggedOrNone(code)
-                .map(why -> new FailedLeg(0, new Denial(why, 0)));
+        return WalletRejection.ofLoggedOrNone(code).map(why -> new FailedLeg(0, new Denial(why, 0)));
     }
 
     private static Touched touched(Posting account) {

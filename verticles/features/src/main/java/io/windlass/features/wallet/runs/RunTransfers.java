@@ -51,12 +51,7 @@ public final class RunTransfers {
      * @param partition the partition of the destination account
      */
     public static SourceStepped first(
-            Wallets state,
-            Voucher voucher,
-            Id128 payee,
-            boolean isTried,
-            int partition,
-            Moment moment) {
+            Wallets state, Voucher voucher, Id128 payee, boolean isTried, int partition, Moment moment) {
         AccountView source = state.debited();
         return new SourceStepped(
                 isTried ? SourceStepped.Kind.TRIED : SourceStepped.Kind.RESERVED,
@@ -71,24 +66,16 @@ public final class RunTransfers {
 
     /** The event that takes a verdict, for the account in {@link Wallets#debited}. */
     static SourceStepped next(
-            Wallets state,
-            OpenTransfer open,
-            SourceStepped.Kind kind,
-            int code,
-            Link link,
-            List<Mark> marks) {
+            Wallets state, OpenTransfer open, SourceStepped.Kind kind, int code, Link link, List<Mark> marks) {
         AccountView source = state.debited();
         byte[] bytes = Sagas.of(state).bytes(open);
         int end = bytes.length - NAME_BYTES;
         Voucher voucher = Voucher.of(bytes, 0, end);
         long amount = voucher.amount();
-        Optional<Posting> account =
-                kind == SourceStepped.Kind.FINISHED
-                        ? Optional.empty()
-                        : Optional.of(
-                                Posting.of(state, source, code == 0 ? -amount : 0, -amount, 0));
-        Id128 payee =
-                new Id128(LittleEndian.u64(bytes, end), LittleEndian.u64(bytes, end + Long.BYTES));
+        Optional<Posting> account = kind == SourceStepped.Kind.FINISHED
+                ? Optional.empty()
+                : Optional.of(Posting.of(state, source, code == 0 ? -amount : 0, -amount, 0));
+        Id128 payee = new Id128(LittleEndian.u64(bytes, end), LittleEndian.u64(bytes, end + Long.BYTES));
         return new SourceStepped(kind, code, link, source.handle(), account, payee, voucher, marks);
     }
 
@@ -97,14 +84,8 @@ public final class RunTransfers {
         return first instanceof GroupEvent.GroupBegun event
                 ? of(state)
                         .decision(begun.sequence())
-                        .map(
-                                decision ->
-                                        TccPhases.open(
-                                                ReleasedEvents.decided(
-                                                        event.group(),
-                                                        begun,
-                                                        decision.tried(),
-                                                        decision.decided())))
+                        .map(decision -> TccPhases.open(
+                                ReleasedEvents.decided(event.group(), begun, decision.tried(), decision.decided())))
                 : Optional.empty();
     }
 
@@ -115,9 +96,7 @@ public final class RunTransfers {
 
     /** The {@link Event#shownType} of an event that {@link #isStep}. */
     public static int shownType(int type, Source body) {
-        return type == SourceStepped.TYPE
-                ? SourceStepped.Kind.of(body.u8()).shownType
-                : Demand.of(body.u8()).shownType;
+        return type == SourceStepped.TYPE ? SourceStepped.Kind.of(body.u8()).shownType : Demand.of(body.u8()).shownType;
     }
 
     /** Prefetches the account of an event that {@link #isStep}; one without an account misses. */
@@ -138,15 +117,13 @@ public final class RunTransfers {
 
     void decide(Id128 source, SourceStepped event, Moment moment) {
         Mark decided = new Mark(moment.sequence(), moment.timeNanos(), event.fromBalance());
-        decisions.add(
-                new Decision(sagas.begun(source, event.voucher().id()), event.verdict(), decided));
+        decisions.add(new Decision(sagas.begun(source, event.voucher().id()), event.verdict(), decided));
     }
 
     void end(Id128 source, SourceStepped event, Moment moment) {
         if (event.kind() == SourceStepped.Kind.FINISHED) {
             decisions.remove(Key.of(event.begun()));
         }
-        sagas.end(
-                source, event.voucher().id(), WalletRejection.ofLoggedOrNone(event.code()), moment);
+        sagas.end(source, event.voucher().id(), WalletRejection.ofLoggedOrNone(event.code()), moment);
     }
 }

@@ -128,17 +128,14 @@ public record SourceStepped(
             state.reversals().keep(voucher.transfer());
         }
         if (code == 0 && kind != Kind.FINISHED) {
-            state.crossings()
-                    .book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount());
+            state.crossings().book(link.other(), voucher.tenant(), voucher.currency(), voucher.amount());
         }
         if (kind == Kind.DECIDED) {
             RunTransfers.of(state).decide(source, this, moment);
             return;
         }
         RunTransfers.of(state).end(source, this, moment);
-        long bodyHash =
-                Transfer.bodyHash(
-                        voucher.tenant(), voucher.currency(), voucher.amount(), source, payee);
+        long bodyHash = Transfer.bodyHash(voucher.tenant(), voucher.currency(), voucher.amount(), source, payee);
         state.decide(new DecidedId(source, voucher.id(), moment.sequence(), bodyHash));
     }
 
@@ -188,7 +185,9 @@ public record SourceStepped(
 
     /** The posted balance of the source account, once the transfer has succeeded. */
     public long fromBalance() {
-        return kind == Kind.FINISHED ? marks.get(2).balance() : account.orElseThrow().posted();
+        return kind == Kind.FINISHED
+                ? marks.get(2).balance()
+                : account.orElseThrow().posted();
     }
 
     /** The destination's answer, which this event takes; a beginning has none. */
@@ -209,16 +208,14 @@ public record SourceStepped(
     @Override
     public Answer answer(Wallets state, Moment moment) {
         return isBeginning()
-                ? new Answer.Accepted(
-                        Answer.Success.PENDING, new Begun(voucher.commandId(), moment))
+                ? new Answer.Accepted(Answer.Success.PENDING, new Begun(voucher.commandId(), moment))
                 : asShown().answer(state, moment);
     }
 
     @Override
     public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
         if (begun() != 0) {
-            counter.accept(
-                    code == 0 ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED);
+            counter.accept(code == 0 ? EventNames.TRANSFER_SUCCEEDED : EventNames.TRANSFER_REJECTED);
         }
     }
 
@@ -227,29 +224,23 @@ public record SourceStepped(
         if (isBeginning()) {
             return asShown().cause(state);
         }
-        Demand answered =
-                kind == Kind.SETTLED
-                        ? Demand.CREDIT
-                        : kind == Kind.FINISHED ? Demand.CONFIRM : Demand.TRY;
-        long sequence =
-                kind == Kind.DECIDED
-                        ? state.begun(state.nameOf(payer), voucher.id())
-                        : marks.get(marks.size() - 2).sequence();
+        Demand answered = kind == Kind.SETTLED ? Demand.CREDIT : kind == Kind.FINISHED ? Demand.CONFIRM : Demand.TRY;
+        long sequence = kind == Kind.DECIDED
+                ? state.begun(state.nameOf(payer), voucher.id())
+                : marks.get(marks.size() - 2).sequence();
         return TakeRun.next(
                 state,
                 link.other(),
                 verdict(),
-                sink ->
-                        answered.writeVerdict(
-                                sink, payer, voucher.id(), code, sequence, verdict().balance()));
+                sink -> answered.writeVerdict(
+                        sink, payer, voucher.id(), code, sequence, verdict().balance()));
     }
 
     static SourceStepped read(Source source) {
         Kind kind = Kind.of(source.u8());
         int code = source.u8();
         Link link = Link.read(source);
-        Optional<Posting> account =
-                kind == Kind.FINISHED ? Optional.empty() : Optional.of(Posting.read(source));
+        Optional<Posting> account = kind == Kind.FINISHED ? Optional.empty() : Optional.of(Posting.read(source));
         long payer = account.isPresent() ? account.get().handle() : source.u64();
         Id128 payee = source.u128();
         Voucher voucher = Voucher.read(source);

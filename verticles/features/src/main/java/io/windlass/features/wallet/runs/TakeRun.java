@@ -29,10 +29,9 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
     /** A run of one step, which is the next one of the partition {@code sender}. */
     static TakeRun next(Wallets state, int sender, Mark step, Run.Body body) {
         long previous = state.crossings().runs().received(sender);
-        return new TakeRun(
-                new Run.Writer(sender, previous)
-                        .add(step.sequence(), step.timeNanos(), body)
-                        .finish());
+        return new TakeRun(new Run.Writer(sender, previous)
+                .add(step.sequence(), step.timeNanos(), body)
+                .finish());
     }
 
     @Override
@@ -57,9 +56,7 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
 
     @Override
     public long touchStep(Wallets state, int step) {
-        return isVerdict(step)
-                ? state.touchAccount(word(step, Demand.PAYER_AT))
-                : state.touchName(name(step));
+        return isVerdict(step) ? state.touchAccount(word(step, Demand.PAYER_AT)) : state.touchName(name(step));
     }
 
     @Override
@@ -69,8 +66,7 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
         }
         AccountView source = state.debited();
         return state.view(word(step, Demand.PAYER_AT), source)
-                ? state.touchId(source.name(), name(step))
-                        ^ Sagas.of(state).touch(source.name(), name(step))
+                ? state.touchId(source.name(), name(step)) ^ Sagas.of(state).touch(source.name(), name(step))
                 : 0;
     }
 
@@ -78,9 +74,7 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
     public Optional<Event<Wallets>> decideNext(Wallets state, int step, Moment moment) {
         Demand demand = Demand.of(u8(step, 0));
         Link link = Link.next(state, run.sender(), moment);
-        return isVerdict(step)
-                ? hear(state, step, demand, link)
-                : Optional.of(obey(state, step, demand, link));
+        return isVerdict(step) ? hear(state, step, demand, link) : Optional.of(obey(state, step, demand, link));
     }
 
     /** A confirm cannot fail: its try has checked everything, and keeps the account open. */
@@ -93,14 +87,11 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
             Invariant.hold(demand != Demand.CONFIRM, "an account that has tried is missing");
             no = Optional.of(WalletRejection.DESTINATION_NOT_FOUND);
         } else {
-            no =
-                    switch (demand) {
-                        case CREDIT ->
-                                Transfer.refusalToTake(destination, amount, voucher.currency());
-                        case TRY ->
-                                Transfer.refusalToExpect(destination, amount, voucher.currency());
-                        case CONFIRM -> Optional.empty();
-                    };
+            no = switch (demand) {
+                case CREDIT -> Transfer.refusalToTake(destination, amount, voucher.currency());
+                case TRY -> Transfer.refusalToExpect(destination, amount, voucher.currency());
+                case CONFIRM -> Optional.empty();
+            };
         }
         long posted = demand == Demand.TRY ? 0 : amount;
         long incoming = demand == Demand.CREDIT ? 0 : demand == Demand.TRY ? amount : -amount;
@@ -108,9 +99,7 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
                 demand,
                 no.isEmpty() ? 0 : no.get().loggedCode(),
                 link,
-                no.isEmpty()
-                        ? Optional.of(Posting.of(state, destination, posted, 0, incoming))
-                        : Optional.empty(),
+                no.isEmpty() ? Optional.of(Posting.of(state, destination, posted, 0, incoming)) : Optional.empty(),
                 run.sequence(step),
                 word(step, Demand.PAYER_AT),
                 voucher);
@@ -119,17 +108,15 @@ public record TakeRun(Run run) implements WalletCommand, RunCommand<Wallets> {
     /** Empty unless an open transfer waits for this very verdict. */
     private Optional<Event<Wallets>> hear(Wallets state, int step, Demand demand, Link link) {
         AccountView source = state.debited();
-        Optional<OpenTransfer> found =
-                state.view(word(step, Demand.PAYER_AT), source)
-                        ? Sagas.of(state).find(source.name(), name(step))
-                        : Optional.empty();
+        Optional<OpenTransfer> found = state.view(word(step, Demand.PAYER_AT), source)
+                ? Sagas.of(state).find(source.name(), name(step))
+                : Optional.empty();
         if (found.isEmpty() || found.get().partition() != run.sender()) {
             return Optional.empty();
         }
         OpenTransfer open = found.get();
         Mark begun = new Mark(open.sequence(), open.timeNanos(), 0);
-        Mark verdict =
-                new Mark(run.sequence(step), run.timeNanos(step), word(step, Demand.BALANCE_AT));
+        Mark verdict = new Mark(run.sequence(step), run.timeNanos(step), word(step, Demand.BALANCE_AT));
         int code = u8(step, Demand.TAIL_AT);
         SourceStepped.Kind kind;
         List<Mark> marks;

@@ -39,8 +39,7 @@ public final class Voucher {
     }
 
     /** A transfer with an id by value and no note; the ids of its accounts are in UTF-8. */
-    public static Voucher of(
-            Id128 id, int tenant, int currency, long amount, byte[] from, byte[] to) {
+    public static Voucher of(Id128 id, int tenant, int currency, long amount, byte[] from, byte[] to) {
         Sink sink = new Sink(PLAIN_BYTES + from.length + to.length);
         sink.u8(0).u128(id).u32(tenant).u16(currency).u64(amount).blob(from).blob(to);
         return new Voucher(sink.array());
@@ -60,16 +59,13 @@ public final class Voucher {
     }
 
     Id128 id() {
-        return new Id128(
-                LittleEndian.u64(bytes, ID_AT), LittleEndian.u64(bytes, ID_AT + Long.BYTES));
+        return new Id128(LittleEndian.u64(bytes, ID_AT), LittleEndian.u64(bytes, ID_AT + Long.BYTES));
     }
 
     /** The id as the client sent it. */
     CommandId commandId() {
         int text = ID_END + Short.BYTES;
-        return new CommandId(
-                id(),
-                body == ID_END ? "" : new String(bytes, text, body - text, StandardCharsets.UTF_8));
+        return new CommandId(id(), body == ID_END ? "" : new String(bytes, text, body - text, StandardCharsets.UTF_8));
     }
 
     int tenant() {

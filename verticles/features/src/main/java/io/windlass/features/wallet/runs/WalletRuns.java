@@ -13,9 +13,7 @@ import io.windlass.kernel.rule.MessageType;
 public interface WalletRuns extends RunFeature<Wallets> {
     @Override
     default int shownType(MessageType<Event<Wallets>> type, Source body) {
-        return RunTransfers.isStep(type.number())
-                ? RunTransfers.shownType(type.number(), body)
-                : type.number();
+        return RunTransfers.isStep(type.number()) ? RunTransfers.shownType(type.number(), body) : type.number();
     }
 
     @Override

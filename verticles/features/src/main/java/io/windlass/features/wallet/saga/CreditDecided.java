@@ -24,8 +24,7 @@ import java.util.Optional;
  * @param to the account after the event; empty if it was refused
  */
 @Message(value = 0x018C, format = Crossings.FORMAT)
-public record CreditDecided(
-        CreditTransfer cause, Optional<WalletRejection> rejection, Optional<Touched> to)
+public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> rejection, Optional<Touched> to)
         implements WalletEvent {
     @Override
     public void write(Sink sink) {
@@ -39,26 +38,24 @@ public record CreditDecided(
         Transfer transfer = cause.transfer();
         Arrival arrival = cause.arrival();
         state.channels().receive(arrival);
-        to.ifPresent(
-                account -> {
-                    state.touch(account, moment.sequence());
-                    state.reversals().take(transfer);
-                    int owing = ChannelAddress.partition(arrival.from());
-                    state.crossings().book(owing, transfer, -transfer.amount());
-                });
+        to.ifPresent(account -> {
+            state.touch(account, moment.sequence());
+            state.reversals().take(transfer);
+            int owing = ChannelAddress.partition(arrival.from());
+            state.crossings().book(owing, transfer, -transfer.amount());
+        });
         state.channels()
                 .send(
                         moment,
                         arrival.from(),
-                        back ->
-                                new EndTransfer(
-                                        back,
-                                        transfer.from().name(),
-                                        transfer.id().value(),
-                                        rejection,
-                                        to.map(Touched::posted).orElse(0L),
-                                        moment.sequence(),
-                                        moment.timeNanos()));
+                        back -> new EndTransfer(
+                                back,
+                                transfer.from().name(),
+                                transfer.id().value(),
+                                rejection,
+                                to.map(Touched::posted).orElse(0L),
+                                moment.sequence(),
+                                moment.timeNanos()));
     }
 
     /** Returns an empty acknowledgement to the sending partition. */
@@ -76,8 +73,6 @@ public record CreditDecided(
         CreditTransfer cause = CreditTransfer.read(source);
         Optional<WalletRejection> rejection = WalletRejection.ofLoggedOrNone(source.u8());
         return new CreditDecided(
-                cause,
-                rejection,
-                rejection.isEmpty() ? Optional.of(Touched.read(source)) : Optional.empty());
+                cause, rejection, rejection.isEmpty() ? Optional.of(Touched.read(source)) : Optional.empty());
     }
 }

@@ -22,8 +22,7 @@ import java.util.Optional;
  * @param transfer the transfer, whose amount is already reserved at the source
  */
 @Message(value = 0x010A, format = 2)
-public record CreditTransfer(Arrival arrival, Transfer transfer)
-        implements WalletCommand, ChannelCommand<Wallets> {
+public record CreditTransfer(Arrival arrival, Transfer transfer) implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public void write(Sink sink) {
         arrival.write(sink);
@@ -37,8 +36,7 @@ public record CreditTransfer(Arrival arrival, Transfer transfer)
             return refuse(WalletRejection.DESTINATION_NOT_FOUND);
         }
         long amount = transfer.amount();
-        Optional<WalletRejection> no =
-                Transfer.refusalToTake(destination, amount, transfer.currency());
+        Optional<WalletRejection> no = Transfer.refusalToTake(destination, amount, transfer.currency());
         if (no.isPresent()) {
             return refuse(no.get());
         }

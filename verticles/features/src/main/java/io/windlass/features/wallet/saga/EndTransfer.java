@@ -58,8 +58,7 @@ public record EndTransfer(
         long posted = rejection.isEmpty() ? account.posted() - amount : account.posted();
         Touched from = Touched.of(state, account, posted, account.held() - amount);
         return Outcome.logged(
-                new TransferEnded(
-                        this, transfer, open.partition(), open.sequence(), open.timeNanos(), from));
+                new TransferEnded(this, transfer, open.partition(), open.sequence(), open.timeNanos(), from));
     }
 
     @Override

@@ -14,8 +14,7 @@ import io.windlass.kernel.table.RowType;
  * @param partition the destination's partition
  * @param reference of its canonical form in the byte store
  */
-public record OpenTransfer(
-        Id128 source, Id128 id, long sequence, long timeNanos, int partition, long reference) {
+public record OpenTransfer(Id128 source, Id128 id, long sequence, long timeNanos, int partition, long reference) {
     public static final RowType<OpenTransfer> ROWS = new Layout();
     static final int SEQUENCE = 4;
 

@@ -25,8 +25,7 @@ import io.windlass.kernel.rule.Moment;
  *     otherwise 0
  */
 @Message(value = 0x018B, format = Crossings.FORMAT)
-public record ReserveRefused(TransferAcross cause, WalletRejection rejection, long available)
-        implements TransferEvent {
+public record ReserveRefused(TransferAcross cause, WalletRejection rejection, long available) implements TransferEvent {
     @Override
     public void write(Sink sink) {
         cause.write(sink);

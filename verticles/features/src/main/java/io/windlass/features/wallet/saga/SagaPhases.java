@@ -20,14 +20,7 @@ final class SagaPhases {
     /** The money could not be held. */
     static Phases refused(Moment moment, WalletRejection why) {
         return new Phases(
-                SAGA,
-                List.of(
-                        Phases.row(
-                                Phases.SOURCE,
-                                "reserve",
-                                Phases.REFUSED,
-                                moment,
-                                Optional.of(why))));
+                SAGA, List.of(Phases.row(Phases.SOURCE, "reserve", Phases.REFUSED, moment, Optional.of(why))));
     }
 
     /** The phases of a saga that ended at {@code moment}. */

@@ -59,8 +59,7 @@ public final class Sagas {
     }
 
     OpenTransfer open(Id128 source, Id128 id) {
-        return find(source, id)
-                .orElseThrow(() -> new Invariant("a transfer ends that is not open"));
+        return find(source, id).orElseThrow(() -> new Invariant("a transfer ends that is not open"));
     }
 
     Transfer transfer(OpenTransfer row) {
@@ -75,14 +74,7 @@ public final class Sagas {
 
     /** Opens a transfer; {@code transfer} begins with its canonical form. */
     public void begin(Id128 source, Id128 id, byte[] transfer, int partition, Moment moment) {
-        open.add(
-                new OpenTransfer(
-                        source,
-                        id,
-                        moment.sequence(),
-                        moment.timeNanos(),
-                        partition,
-                        bytes.add(transfer)));
+        open.add(new OpenTransfer(source, id, moment.sequence(), moment.timeNanos(), partition, bytes.add(transfer)));
     }
 
     /** Removes an open transfer, and tells its outcome. */

@@ -59,9 +59,8 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
         }
         Transfer wanted = state.reversals().whole(transfer);
         long amount = wanted.amount();
-        Optional<WalletRejection> no =
-                Transfer.refusalToHold(source, amount, transfer.currency())
-                        .or(() -> state.reversals().refusal(wanted));
+        Optional<WalletRejection> no = Transfer.refusalToHold(source, amount, transfer.currency())
+                .or(() -> state.reversals().refusal(wanted));
         if (no.isPresent()) {
             boolean tellsFunds = no.get() == WalletRejection.INSUFFICIENT_FUNDS;
             return refuse(wanted, no.get(), tellsFunds ? source.available() : 0);

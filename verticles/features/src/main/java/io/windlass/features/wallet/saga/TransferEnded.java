@@ -34,12 +34,7 @@ import java.util.function.Consumer;
  */
 @Message(value = 0x018D, format = Crossings.FORMAT)
 public record TransferEnded(
-        EndTransfer cause,
-        Transfer transfer,
-        int partition,
-        long begun,
-        long begunNanos,
-        Touched from)
+        EndTransfer cause, Transfer transfer, int partition, long begun, long begunNanos, Touched from)
         implements TransferEvent, EndingEvent<Wallets> {
     @Override
     public void write(Sink sink) {
@@ -59,8 +54,7 @@ public record TransferEnded(
         } else {
             state.reversals().keep(transfer);
         }
-        state.decide(
-                new DecidedId(cause.source(), cause.id(), moment.sequence(), transfer.bodyHash()));
+        state.decide(new DecidedId(cause.source(), cause.id(), moment.sequence(), transfer.bodyHash()));
     }
 
     @Override

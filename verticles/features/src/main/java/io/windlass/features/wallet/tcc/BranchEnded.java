@@ -23,8 +23,7 @@ import java.util.Optional;
 public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> postings)
         implements WalletEvent, PostingEvent {
     /** Sends {@code partition} the decision to confirm or cancel its branch. */
-    static void order(
-            Wallets state, Moment moment, OpenGroup group, int partition, boolean isConfirmed) {
+    static void order(Wallets state, Moment moment, OpenGroup group, int partition, boolean isConfirmed) {
         int tenant = group.group().first().tenant();
         state.channels()
                 .send(

@@ -34,10 +34,7 @@ public record BranchTried(TryBranch cause, Optional<FailedLeg> failure, List<Pos
         OpenGroup.Kind kind = failure.isEmpty() ? OpenGroup.Kind.TRIED : OpenGroup.Kind.REFUSED;
         OpenGroup.Step step = OpenGroup.Step.of(kind, moment);
         state.channels()
-                .send(
-                        moment,
-                        cause.arrival().from(),
-                        back -> new HearBranch(back, cause.id(), step, failure, 0));
+                .send(moment, cause.arrival().from(), back -> new HearBranch(back, cause.id(), step, failure, 0));
     }
 
     /** Returns an empty acknowledgement to the sending partition. */

@@ -62,8 +62,7 @@ final class Changes {
             Optional<Denial> no = refusal(share, view, isReserved);
             if (no.isPresent()) {
                 boolean isPair = i + 1 < shares.size() && shares.get(i + 1).leg() == share.leg();
-                Optional<Denial> other =
-                        isPair ? refusal(shares.get(i + 1), isReserved) : Optional.empty();
+                Optional<Denial> other = isPair ? refusal(shares.get(i + 1), isReserved) : Optional.empty();
                 return Optional.of(new FailedLeg(share.leg(), first(no.get(), other)));
             }
             long out = share.gives() && isReserved ? -share.amount() : 0;
@@ -88,31 +87,26 @@ final class Changes {
 
     private Optional<Denial> refusal(Share share, AccountView view, boolean isReserved) {
         if (!state.view(share.account(), view)) {
-            return Optional.of(
-                    new Denial(
-                            share.gives()
-                                    ? WalletRejection.SOURCE_NOT_FOUND
-                                    : WalletRejection.DESTINATION_NOT_FOUND,
-                            0));
+            return Optional.of(new Denial(
+                    share.gives() ? WalletRejection.SOURCE_NOT_FOUND : WalletRejection.DESTINATION_NOT_FOUND, 0));
         }
         Sums sums = byHandle.getOrDefault(view.handle(), Sums.NONE);
         long brought = isNet ? sums.incoming : 0;
         Optional<WalletRejection> no;
         if (share.gives()) {
             long all = -share.amount() + (isReserved ? sums.held - brought : -sums.posted);
-            no =
-                    isReserved
-                            ? Transfer.refusalToHold(view, Math.max(0, all), share.currency())
-                            : Transfer.refusalToGive(view, Math.max(0, all), share.currency());
+            no = isReserved
+                    ? Transfer.refusalToHold(view, Math.max(0, all), share.currency())
+                    : Transfer.refusalToGive(view, Math.max(0, all), share.currency());
         } else {
             long all = share.amount() + (isReserved ? sums.incoming : sums.posted);
-            no =
-                    isReserved
-                            ? Transfer.refusalToExpect(view, all, share.currency())
-                            : Transfer.refusalToTake(view, Math.max(0, all), share.currency());
+            no = isReserved
+                    ? Transfer.refusalToExpect(view, all, share.currency())
+                    : Transfer.refusalToTake(view, Math.max(0, all), share.currency());
         }
         // A leg that has gone back already must not be blamed on its receiver's balance.
-        boolean isSound = no.filter(why -> why != WalletRejection.INSUFFICIENT_FUNDS).isEmpty();
+        boolean isSound =
+                no.filter(why -> why != WalletRejection.INSUFFICIENT_FUNDS).isEmpty();
         if (isSound && share.reversesTooMuch(state)) {
             no = Optional.of(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL);
         }
@@ -147,11 +141,8 @@ final class Changes {
         for (Map.Entry<Long, Sums> account : byHandle.entrySet()) {
             state.view(account.getKey(), view);
             Sums sums = account.getValue();
-            long net =
-                    Long.signum(sums.held)
-                            * Math.max(0, Math.abs(sums.held) - Math.abs(sums.incoming));
-            postings.add(
-                    Posting.of(state, view, sums.posted, isNet ? net : sums.held, sums.incoming));
+            long net = Long.signum(sums.held) * Math.max(0, Math.abs(sums.held) - Math.abs(sums.incoming));
+            postings.add(Posting.of(state, view, sums.posted, isNet ? net : sums.held, sums.incoming));
         }
         return List.copyOf(postings);
     }

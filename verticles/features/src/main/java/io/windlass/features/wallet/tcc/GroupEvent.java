@@ -38,8 +38,7 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         return group().first();
     }
 
-    private static Answer refusal(
-            GroupTransfer group, FailedLeg failure, Wallets state, Moment moment) {
+    private static Answer refusal(GroupTransfer group, FailedLeg failure, Wallets state, Moment moment) {
         Transfer leg = group.legs().get(failure.leg()).transfer();
         return group.isSingle()
                 ? Refusal.of(TRANSFERS, leg, failure.denial(), state, moment)
@@ -56,12 +55,11 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
 
     /** The answer to a group that has succeeded. */
     static Answer done(CommandId id, Moment moment) {
-        return Answer.done(
-                out -> {
-                    out.text("status", "SUCCEEDED");
-                    out.text("transaction_id", id.words());
-                    WalletDocuments.moment(out, moment);
-                });
+        return Answer.done(out -> {
+            out.text("status", "SUCCEEDED");
+            out.text("transaction_id", id.words());
+            WalletDocuments.moment(out, moment);
+        });
     }
 
     /**
@@ -235,10 +233,8 @@ public sealed interface GroupEvent extends TransferEvent, PostingEvent {
         @Override
         public Document document(Wallets state, Moment moment) {
             return open.failure()
-                    .map(
-                            no ->
-                                    WalletDocuments.refused(
-                                            group().first(), no.denial().why(), state, moment))
+                    .map(no ->
+                            WalletDocuments.refused(group().first(), no.denial().why(), state, moment))
                     .orElseGet(() -> WalletDocuments.succeeded(group().first(), state, moment));
         }
 

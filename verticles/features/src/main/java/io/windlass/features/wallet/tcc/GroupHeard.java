@@ -19,8 +19,7 @@ import java.util.List;
  * @param postings these accounts after the event
  */
 @Message(value = 0x01A3, format = Crossings.FORMAT)
-public record GroupHeard(
-        HearBranch cause, boolean isDecision, List<Share> shares, List<Posting> postings)
+public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> shares, List<Posting> postings)
         implements WalletEvent, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {

@@ -93,8 +93,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         return state.stripes()
                 .misrouted(first(), moment)
                 .or(() -> first().recall(state))
-                .orElseGet(
-                        () -> claims(state, moment).before(state, () -> decideNew(state, moment)));
+                .orElseGet(() -> claims(state, moment).before(state, () -> decideNew(state, moment)));
     }
 
     /** The claims of the id for the other payers whose names belong to this partition. */
@@ -102,13 +101,8 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         return ClaimIds.ofGroup(
                 first(),
                 legs.stream()
-                        .filter(
-                                leg ->
-                                        state.stripes()
-                                                .isHome(
-                                                        leg.transfer().from().name(),
-                                                        leg.from() == Leg.HERE,
-                                                        moment))
+                        .filter(leg ->
+                                state.stripes().isHome(leg.transfer().from().name(), leg.from() == Leg.HERE, moment))
                         .map(leg -> leg.transfer().from().name()),
                 moment);
     }
@@ -136,8 +130,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
         }
         for (int other : others) {
             if (!isSingle
-                    && Share.of(legs, other).stream().mapToInt(Share::bytes).sum()
-                            > SHARES_BYTES_MAX) {
+                    && Share.of(legs, other).stream().mapToInt(Share::bytes).sum() > SHARES_BYTES_MAX) {
                 return tooLong();
             }
             Optional<Unavailable> full = state.crossings().refusal(other);
@@ -160,9 +153,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
     /** Refuses a group whose legs do not fit into a row or a message. */
     public static Outcome<Wallets> tooLong() {
         return WalletCommand.malformed(
-                FieldType.INVALID_FIELD,
-                "legs",
-                "the ids of the legs are too long: use fewer legs or a shorter id");
+                FieldType.INVALID_FIELD, "legs", "the ids of the legs are too long: use fewer legs or a shorter id");
     }
 
     @Override
@@ -194,8 +185,7 @@ public record GroupTransfer(List<Leg> legs, boolean isAwaited, boolean isSingle)
 
     /** Whether {@code event} has taken its id for a group. */
     public static boolean isOfGroup(Event<Wallets> event) {
-        return event instanceof IdsClaimed
-                || (event instanceof TransferEvent other && other.isGroup());
+        return event instanceof IdsClaimed || (event instanceof TransferEvent other && other.isGroup());
     }
 
     /** The members that a problem has about it. */

@@ -22,11 +22,7 @@ import java.util.Optional;
  */
 @Message(value = 0x011A, format = 2)
 public record HearBranch(
-        Arrival arrival,
-        OpenGroup.Id id,
-        OpenGroup.Step step,
-        Optional<FailedLeg> failure,
-        long balance)
+        Arrival arrival, OpenGroup.Id id, OpenGroup.Step step, Optional<FailedLeg> failure, long balance)
         implements WalletCommand, ChannelCommand<Wallets> {
     @Override
     public Outcome<Wallets> decideNext(Wallets state, Moment moment) {

@@ -32,8 +32,7 @@ public record OpenGroup(
         boolean isConfirmed,
         Optional<FailedLeg> failure,
         long balance) {
-    public static final RecordTable<Id, OpenGroup> ROWS =
-            RecordTable.of("open-groups", Id.class, OpenGroup.class);
+    public static final RecordTable<Id, OpenGroup> ROWS = RecordTable.of("open-groups", Id.class, OpenGroup.class);
 
     /**
      * Identifies a group.
@@ -102,19 +101,16 @@ public record OpenGroup(
         Id id = OpenGroup.Id.of(group.first());
         List<Step> steps = List.of(Step.of(Kind.TRIED, moment));
         int others = group.others().size();
-        return new OpenGroup(
-                id, moment.sequence(), group, steps, others, false, Optional.empty(), 0);
+        return new OpenGroup(id, moment.sequence(), group, steps, others, false, Optional.empty(), 0);
     }
 
     /** Returns a copy with a participant's reply recorded. */
     public OpenGroup heard(HearBranch answer) {
-        boolean isFirst =
-                answer.failure()
-                        .filter(no -> failure.isEmpty() || no.leg() < failure.get().leg())
-                        .isPresent();
+        boolean isFirst = answer.failure()
+                .filter(no -> failure.isEmpty() || no.leg() < failure.get().leg())
+                .isPresent();
         Optional<FailedLeg> first = isFirst ? answer.failure() : failure;
-        return new OpenGroup(
-                id, begunAt, group, with(answer.step()), waiting - 1, isConfirmed, first, balance);
+        return new OpenGroup(id, begunAt, group, with(answer.step()), waiting - 1, isConfirmed, first, balance);
     }
 
     /** Whether all tries are answered and the coordinator must now confirm or cancel. */
@@ -139,13 +135,14 @@ public record OpenGroup(
      * The participants yet to reply in this phase. The first step of a phase is the coordinator's.
      */
     List<Integer> awaited() {
-        List<Integer> answered =
-                steps.stream()
-                        .filter(step -> (step.kind == Kind.CONFIRMED) == isConfirmed)
-                        .skip(1)
-                        .map(Step::partition)
-                        .toList();
-        return group.others().stream().filter(other -> !answered.contains(other)).toList();
+        List<Integer> answered = steps.stream()
+                .filter(step -> (step.kind == Kind.CONFIRMED) == isConfirmed)
+                .skip(1)
+                .map(Step::partition)
+                .toList();
+        return group.others().stream()
+                .filter(other -> !answered.contains(other))
+                .toList();
     }
 
     /** The partitions that have reserved something. */

@@ -27,14 +27,7 @@ import java.util.Optional;
  *     tells
  */
 public record Share(
-        int leg,
-        Id128 account,
-        long amount,
-        int currency,
-        int other,
-        CommandId id,
-        String counterparty,
-        Note note) {
+        int leg, Id128 account, long amount, int currency, int other, CommandId id, String counterparty, Note note) {
     private static final int FIXED_BYTES = 56;
     private static final int NOTED = Integer.MIN_VALUE;
 
@@ -70,11 +63,8 @@ public record Share(
         for (int i = 0; i < legs.size(); i++) {
             Leg leg = legs.get(i);
             Transfer moved = leg.transfer();
-            Note own =
-                    Note.NONE.reversing(
-                            moved.note()
-                                    .original()
-                                    .filter(original -> original.part().isPresent()));
+            Note own = Note.NONE.reversing(
+                    moved.note().original().filter(original -> original.part().isPresent()));
             if (leg.from() == partition) {
                 shares.add(given(i, moved, leg.to()).with(own));
             }
@@ -101,13 +91,8 @@ public record Share(
                 share.note
                         .original()
                         .flatMap(Note.Original::part)
-                        .ifPresent(
-                                part ->
-                                        state.reversals()
-                                                .givePart(
-                                                        part,
-                                                        new Reversal.Part(share.id, -share.amount),
-                                                        isUndone));
+                        .ifPresent(part ->
+                                state.reversals().givePart(part, new Reversal.Part(share.id, -share.amount), isUndone));
             }
         }
     }

@@ -17,16 +17,9 @@ public final class TccPhases {
     private TccPhases() {}
 
     /** The phases of a TC/C transfer after the coordinator's try. */
-    public static Phases tried(
-            Moment moment, Optional<WalletRejection> refusal, List<Integer> others) {
+    public static Phases tried(Moment moment, Optional<WalletRejection> refusal, List<Integer> others) {
         List<Phases.Row> rows = new ArrayList<>();
-        rows.add(
-                Phases.row(
-                        Phases.SOURCE,
-                        TRY,
-                        refusal.isEmpty() ? "TRIED" : Phases.REFUSED,
-                        moment,
-                        refusal));
+        rows.add(Phases.row(Phases.SOURCE, TRY, refusal.isEmpty() ? "TRIED" : Phases.REFUSED, moment, refusal));
         if (refusal.isEmpty()) {
             others.forEach(other -> rows.add(Phases.pending(other, TRY)));
         }
@@ -57,20 +50,13 @@ public final class TccPhases {
         List<Phases.Row> rows = new ArrayList<>();
         for (OpenGroup.Step step : steps) {
             String branch = step.partition() == coordinator ? Phases.SOURCE : Phases.DESTINATION;
-            String phase =
-                    switch (step.kind()) {
-                        case TRIED, REFUSED -> TRY;
-                        case CONFIRMED -> CONFIRM;
-                        case CANCELLED -> CANCEL;
-                    };
+            String phase = switch (step.kind()) {
+                case TRIED, REFUSED -> TRY;
+                case CONFIRMED -> CONFIRM;
+                case CANCELLED -> CANCEL;
+            };
             boolean isRefused = step.kind() == OpenGroup.Kind.REFUSED;
-            rows.add(
-                    Phases.row(
-                            branch,
-                            phase,
-                            step.kind().name(),
-                            step.moment(),
-                            isRefused ? why : Optional.empty()));
+            rows.add(Phases.row(branch, phase, step.kind().name(), step.moment(), isRefused ? why : Optional.empty()));
         }
         return rows;
     }

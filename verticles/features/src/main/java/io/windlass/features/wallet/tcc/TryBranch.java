@@ -33,9 +33,7 @@ public record TryBranch(Arrival arrival, OpenGroup.Id id, int tenant, List<Share
         }
         Changes changes = new Changes(state);
         Optional<FailedLeg> failure = changes.reserve(shares);
-        return Outcome.logged(
-                new BranchTried(
-                        this, failure, failure.isPresent() ? List.of() : changes.postings()));
+        return Outcome.logged(new BranchTried(this, failure, failure.isPresent() ? List.of() : changes.postings()));
     }
 
     @Override

@@ -34,14 +34,11 @@ class LeaderboardWatcherTest {
     private static final Player ME = Player.of(0, "chess", "me");
 
     private final LiveRun<Leaderboards> live = new LiveRun<>(new LeaderboardFeature());
-    private final Watcher<Leaderboards> watcher =
-            new LeaderboardWatcher(ME.leaderboardName(), Optional.of(ME));
+    private final Watcher<Leaderboards> watcher = new LeaderboardWatcher(ME.leaderboardName(), Optional.of(ME));
 
     @BeforeEach
     void open() {
-        live.submit(
-                new OpenLeaderboard(
-                        0, new Rules(Operator.SET, Tie.FIRST, RankedBy.PARTITION), 0, "chess", ""));
+        live.submit(new OpenLeaderboard(0, new Rules(Operator.SET, Tie.FIRST, RankedBy.PARTITION), 0, "chess", ""));
         for (int i = 0; i < 12; i++) {
             score("u" + i, 100 + i);
         }
@@ -87,8 +84,9 @@ class LeaderboardWatcherTest {
 
     @Test
     void anOvertakerIsNamedAfterAPurgeHasMovedItsRow() {
-        List<Player> many =
-                IntStream.range(0, 2_000).mapToObj(i -> Player.of(0, "chess", "m" + i)).toList();
+        List<Player> many = IntStream.range(0, 2_000)
+                .mapToObj(i -> Player.of(0, "chess", "m" + i))
+                .toList();
         many.forEach(one -> score(one.user(), 1));
         score("late", 60);
         score("m1999", 70);
@@ -101,22 +99,20 @@ class LeaderboardWatcherTest {
 
     private void score(String user, long score) {
         live.submit(
-                new ReportScore(
-                        Player.of(0, "chess", user),
-                        new ScoreReport(false, score, Optional.empty()),
-                        false));
+                new ReportScore(Player.of(0, "chess", user), new ScoreReport(false, score, Optional.empty()), false));
     }
 
     /** The kind of each message, and what matters of it. */
     private List<String> news() {
         live.commitAll();
         List<Document> news = new ArrayList<>();
-        live.ask(
-                (rows, now) -> {
-                    news.addAll(watcher.news(rows));
-                    return new Finding.Found<>(Answer.done(out -> {}));
-                });
-        return news.stream().map(message -> shortened(JsonText.of(Answer.done(message)))).toList();
+        live.ask((rows, now) -> {
+            news.addAll(watcher.news(rows));
+            return new Finding.Found<>(Answer.done(out -> {}));
+        });
+        return news.stream()
+                .map(message -> shortened(JsonText.of(Answer.done(message))))
+                .toList();
     }
 
     private static String shortened(String message) {
@@ -124,9 +120,7 @@ class LeaderboardWatcherTest {
         return switch (kind) {
             case "top" -> "top " + message.replaceFirst("(?s).*?\"user\":\"(\\w+)\".*", "$1");
             case "rank" -> "rank " + message.replaceAll("(?s).*\"rank\":(\\w+).*", "$1");
-            default ->
-                    message.replaceAll(
-                            "(?s).*\"by\":\"(\\w+)\",\"rank\":(\\w+).*", "overtaken $1 $2");
+            default -> message.replaceAll("(?s).*\"by\":\"(\\w+)\",\"rank\":(\\w+).*", "overtaken $1 $2");
         };
     }
 

@@ -16,8 +16,7 @@ class RevocationTest {
     private static final String REVOKE = "POST " + BOARD + "/users/{user}/revoke";
     private static final String HISTORY = "GET " + BOARD + "/users/{user}/history";
 
-    private final CalledFeature<Leaderboards> boards =
-            new CalledFeature<>(new LeaderboardFeature());
+    private final CalledFeature<Leaderboards> boards = new CalledFeature<>(new LeaderboardFeature());
 
     @BeforeEach
     void aPlayerWithThreeScores() {
@@ -58,13 +57,8 @@ class RevocationTest {
     @Test
     void aPageFarBehindTheEndIsEmpty() {
         revoke("1:4");
-        String trail =
-                boards.call(
-                        "GET " + BOARD + "/revocations",
-                        "id",
-                        "chess",
-                        "cursor",
-                        Integer.toString(Integer.MAX_VALUE));
+        String trail = boards.call(
+                "GET " + BOARD + "/revocations", "id", "chess", "cursor", Integer.toString(Integer.MAX_VALUE));
         assertTrue(trail.contains("\"entries\":[]"), trail);
         assertTrue(trail.contains("\"next_cursor\":null"), trail);
     }
@@ -98,15 +92,7 @@ class RevocationTest {
         assertTrue(trail.contains("\"reason\":\"aimbot\""), trail);
         String first = boards.call("GET " + BOARD + "/revocations", "id", "chess", "limit", "1");
         assertTrue(first.contains("\"next_cursor\":\"1\""), first);
-        String second =
-                boards.call(
-                        "GET " + BOARD + "/revocations",
-                        "id",
-                        "chess",
-                        "limit",
-                        "1",
-                        "cursor",
-                        "1");
+        String second = boards.call("GET " + BOARD + "/revocations", "id", "chess", "limit", "1", "cursor", "1");
         assertTrue(second.contains("\"lost_score\":1110"), second);
         assertTrue(second.contains("\"next_cursor\":null"), second);
     }
@@ -137,8 +123,7 @@ class RevocationTest {
 
     /** The score and position of each entry on a page of two, and then its next cursor. */
     private List<String> history(String user, String cursor) {
-        String page =
-                boards.call(HISTORY, "id", "chess", "user", user, "limit", "2", "cursor", cursor);
+        String page = boards.call(HISTORY, "id", "chess", "user", user, "limit", "2", "cursor", cursor);
         assertTrue(page.contains("\"entries\""), page);
         return Pattern.compile("\"score\":(\\d+).*?\"(1:\\d+)\"|\"next_cursor\":\"(\\d+)")
                 .matcher(page)
@@ -148,8 +133,7 @@ class RevocationTest {
     }
 
     private String revoke(String from) {
-        return boards.call(
-                REVOKE, "id", "chess", "user", "cheater", "from", from, "reason", "aimbot");
+        return boards.call(REVOKE, "id", "chess", "user", "cheater", "from", from, "reason", "aimbot");
     }
 
     private void report(String user, long delta) {

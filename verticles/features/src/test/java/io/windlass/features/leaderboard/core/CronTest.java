@@ -62,9 +62,6 @@ class CronTest {
         "30 2 * * *, Europe/Berlin, 2027-10-31T01:10:00Z, 2027-11-01T01:30:00Z"
     })
     void aSeasonEndsOnceAtItsLocalTime(String line, String zone, Instant now, Instant end) {
-        assertEquals(
-                end,
-                Instant.ofEpochSecond(
-                        0, Cron.end(line, zone, now.getEpochSecond() * 1_000_000_000L)));
+        assertEquals(end, Instant.ofEpochSecond(0, Cron.end(line, zone, now.getEpochSecond() * 1_000_000_000L)));
     }
 }

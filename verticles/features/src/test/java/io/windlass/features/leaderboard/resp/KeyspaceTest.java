@@ -111,14 +111,13 @@ class KeyspaceTest {
     void aScanMissesNoMemberWhileScoresChangeAndRowsMove() {
         send("ZADD other " + words(1_500, i -> i + " x" + i));
         send("ZADD z " + words(600, i -> i + " u" + i));
-        Set<String> seen =
-                scan(
-                        "ZSCAN z %s COUNT 70",
-                        step -> {
-                            send("ZADD z " + words(600, i -> i * (step % 2 * 2 - 1) + " u" + i));
-                            send("ZPOPMAX other 600");
-                            pass(SECOND);
-                        });
+        Set<String> seen = scan(
+                "ZSCAN z %s COUNT 70",
+                step -> {
+                    send("ZADD z " + words(600, i -> i * (step % 2 * 2 - 1) + " u" + i));
+                    send("ZPOPMAX other 600");
+                    pass(SECOND);
+                });
         assertEquals(600, seen.stream().filter(one -> one.startsWith("u")).count());
         assertFalse(seen.stream().anyMatch(one -> one.startsWith("x")));
     }
@@ -162,8 +161,7 @@ class KeyspaceTest {
         send("HSET h a 1");
         send("ZADD z 1 a");
         assertEquals("DONE {\"keys\":[]}", JsonText.of(live.serve(read(1, "KEYS *"))));
-        for (String line :
-                List.of("HLEN h", "DBSIZE", "DEL h", "EXPIRE z 0", "ZUNIONSTORE u 1 z")) {
+        for (String line : List.of("HLEN h", "DBSIZE", "DEL h", "EXPIRE z 0", "ZUNIONSTORE u 1 z")) {
             assertEquals(count(0), JsonText.of(live.serve(read(1, line))), line);
         }
     }
@@ -197,11 +195,10 @@ class KeyspaceTest {
         String cursor = "0";
         int step = 0;
         do {
-            List<String> page =
-                    QUOTED.matcher(send(line.replace("%s", cursor)))
-                            .results()
-                            .map(one -> one.group(1))
-                            .toList();
+            List<String> page = QUOTED.matcher(send(line.replace("%s", cursor)))
+                    .results()
+                    .map(one -> one.group(1))
+                    .toList();
             cursor = page.get(0);
             seen.addAll(page);
             between.accept(step++);

@@ -48,10 +48,9 @@ class RangeRemovalTest {
     @Test
     void longRangesAreRemovedInSteps() {
         // given 2,500 members, whose scores are their numbers
-        String pairs =
-                IntStream.range(0, 2_500)
-                        .mapToObj(member -> member + " u" + member)
-                        .collect(Collectors.joining(" "));
+        String pairs = IntStream.range(0, 2_500)
+                .mapToObj(member -> member + " u" + member)
+                .collect(Collectors.joining(" "));
         send("ZADD b " + pairs);
         // when
         String removed = send("ZREMRANGEBYRANK b 2 -3");
@@ -59,8 +58,7 @@ class RangeRemovalTest {
         assertEquals("DONE {\"count\":2496}", removed);
         String left = send("ZRANGE b 0 -1");
         assertTrue(
-                List.of("u0", "u1", "u2498", "u2499").stream()
-                        .allMatch(member -> left.contains('"' + member + '"')),
+                List.of("u0", "u1", "u2498", "u2499").stream().allMatch(member -> left.contains('"' + member + '"')),
                 left);
         assertEquals("DONE {\"count\":4}", send("ZREMRANGEBYSCORE b -inf +inf"));
         assertEquals("DONE {\"count\":0}", send("DEL b"));
@@ -81,7 +79,8 @@ class RangeRemovalTest {
         }
 
         assertEquals(bytes[1], bytes[3]);
-        assertEquals(List.of(), feature.state(live.tables().committed()).tombstones().due(0));
+        assertEquals(
+                List.of(), feature.state(live.tables().committed()).tombstones().due(0));
         assertEquals("DONE {\"count\":4}", send("ZCARD b"));
     }
 
@@ -99,12 +98,11 @@ class RangeRemovalTest {
 
     private Verb.Demand<Leaderboards> read(String line) {
         List<String> words = List.of(line.split(" "));
-        Read<Verb.Demand<Leaderboards>> read =
-                feature.respCommands().stream()
-                        .filter(one -> one.name().equals(words.get(0)))
-                        .findFirst()
-                        .orElseThrow()
-                        .read(0, words.subList(1, words.size()));
+        Read<Verb.Demand<Leaderboards>> read = feature.respCommands().stream()
+                .filter(one -> one.name().equals(words.get(0)))
+                .findFirst()
+                .orElseThrow()
+                .read(0, words.subList(1, words.size()));
         return ((Read.Good<Verb.Demand<Leaderboards>>) read).value();
     }
 }

@@ -40,10 +40,8 @@ class RenameTest {
             send("DEL " + target);
             send("ZADD " + target + " 1 old");
             int[] left = {steps};
-            Answer answer =
-                    send(
-                            "RENAME %s %s".formatted(source, target),
-                            intent -> left[0]-- > 0 ? group.submit(intent) : DOWN);
+            Answer answer = send(
+                    "RENAME %s %s".formatted(source, target), intent -> left[0]-- > 0 ? group.submit(intent) : DOWN);
             assertEquals(count(SIZE), text("ZCARD " + (answer.equals(DOWN) ? source : target)));
             if (answer instanceof Answer.Accepted) {
                 assertEquals(count(0), text("ZCARD " + source));
@@ -57,12 +55,10 @@ class RenameTest {
         String target = keyIn(1, "b");
         fill();
         send("EXPIRE " + source + " 100");
-        send(
-                "RENAME %s %s".formatted(source, target),
-                intent -> {
-                    send("ZADD " + source + " XX 107 u7");
-                    return group.submit(intent);
-                });
+        send("RENAME %s %s".formatted(source, target), intent -> {
+            send("ZADD " + source + " XX 107 u7");
+            return group.submit(intent);
+        });
         assertEquals("DONE {\"score\":107}", text("ZSCORE " + source + " u7"));
         assertEquals(count(1), text("ZCARD " + source));
         assertEquals(count(SIZE), text("ZCARD " + target));
@@ -74,13 +70,10 @@ class RenameTest {
     void fullMemoryCanRefuseOnlyTheCopy(int partition) {
         fill();
         List<Boolean> freeing = new ArrayList<>();
-        send(
-                "RENAME %s %s".formatted(source, keyIn(partition, "b")),
-                intent -> {
-                    freeing.add(
-                            intent.command().isFreeing(group.partitions().get(0).decided(), false));
-                    return group.submit(intent);
-                });
+        send("RENAME %s %s".formatted(source, keyIn(partition, "b")), intent -> {
+            freeing.add(intent.command().isFreeing(group.partitions().get(0).decided(), false));
+            return group.submit(intent);
+        });
         assertEquals(List.of(false, false, true, true), freeing);
     }
 
@@ -92,10 +85,9 @@ class RenameTest {
     }
 
     private void fill() {
-        send(
-                IntStream.range(0, SIZE)
-                        .mapToObj(i -> i + " u" + i)
-                        .collect(Collectors.joining(" ", "ZADD " + source + " ", "")));
+        send(IntStream.range(0, SIZE)
+                .mapToObj(i -> i + " u" + i)
+                .collect(Collectors.joining(" ", "ZADD " + source + " ", "")));
     }
 
     private static String keyIn(int partition, String prefix) {
@@ -120,12 +112,11 @@ class RenameTest {
 
     private Answer send(String line, Function<Verb.Intent<Leaderboards>, Answer> execute) {
         List<String> words = List.of(line.split(" "));
-        var read =
-                feature.respCommands().stream()
-                        .filter(one -> one.name().equals(words.get(0)))
-                        .findFirst()
-                        .orElseThrow()
-                        .read(0, words.subList(1, words.size()));
+        var read = feature.respCommands().stream()
+                .filter(one -> one.name().equals(words.get(0)))
+                .findFirst()
+                .orElseThrow()
+                .read(0, words.subList(1, words.size()));
         Verb.Demand<Leaderboards> demand = ((Read.Good<Verb.Demand<Leaderboards>>) read).value();
         if (demand instanceof Verb.Planned<Leaderboards> planned) {
             return Plans.run(planned.plan().begin(2), group, execute);

@@ -23,12 +23,7 @@ class SortedSetGrammarTest {
     private final LiveRun<Leaderboards> live = new LiveRun<>(feature);
 
     @ParameterizedTest
-    @CsvSource({
-        "120.0, 120",
-        "1e+17, 100000000000000000",
-        "+5, 5",
-        "-9223372036854775808, -9223372036854775808"
-    })
+    @CsvSource({"120.0, 120", "1e+17, 100000000000000000", "+5, 5", "-9223372036854775808, -9223372036854775808"})
     void aScoreMayBeWrittenInAnyWay(String written, long score) {
         send("ZADD b " + written + " u1");
         assertEquals("DONE {\"score\":" + score + "}", send("ZSCORE b u1"));
@@ -90,19 +85,18 @@ class SortedSetGrammarTest {
     @Test
     void longCommandsHaveParts() {
         // given
-        List<String> pairs =
-                Collections.nCopies(2_500, List.of("1", "u")).stream()
-                        .flatMap(List::stream)
-                        .toList();
+        List<String> pairs = Collections.nCopies(2_500, List.of("1", "u")).stream()
+                .flatMap(List::stream)
+                .toList();
         List<String> arguments = new ArrayList<>(List.of("b", "GT", "ch"));
         arguments.addAll(pairs);
         // when
         List<List<String>> parts = command("ZADD").parts(arguments);
         // then each has the key and the options
-        assertEquals(List.of(2_003, 2_003, 1_003), parts.stream().map(List::size).toList());
-        parts.forEach(part -> assertEquals(List.of("b", "GT", "ch", "1"), part.subList(0, 4)));
         assertEquals(
-                List.of(List.of("a"), List.of("b")), command("EXISTS").parts(List.of("a", "b")));
+                List.of(2_003, 2_003, 1_003), parts.stream().map(List::size).toList());
+        parts.forEach(part -> assertEquals(List.of("b", "GT", "ch", "1"), part.subList(0, 4)));
+        assertEquals(List.of(List.of("a"), List.of("b")), command("EXISTS").parts(List.of("a", "b")));
     }
 
     private RespCommand<Leaderboards> command(String name) {

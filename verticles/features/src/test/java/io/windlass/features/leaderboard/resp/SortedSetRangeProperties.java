@@ -46,20 +46,14 @@ class SortedSetRangeProperties {
             assertRange(places(start, stop), "ZRANGE b " + start + " " + stop);
             assertRange(fromTheTop(places(start, stop)), "ZREVRANGE b " + start + " " + stop);
             assertRange(
-                    limited(scores(start, stop), offset, count),
-                    "ZRANGE b " + start + " " + stop + " BYSCORE" + limit);
+                    limited(scores(start, stop), offset, count), "ZRANGE b " + start + " " + stop + " BYSCORE" + limit);
             assertRange(fromTheTop(places(start, stop)), "ZRANGE b " + start + " " + stop + " REV");
-            assertRange(
-                    reversed(scores(start, stop)),
-                    "ZRANGE b " + stop + " " + start + " BYSCORE REV");
-            List<Long> inside =
-                    scores(start, stop).stream()
-                            .filter(one -> one != start && one != stop)
-                            .toList();
+            assertRange(reversed(scores(start, stop)), "ZRANGE b " + stop + " " + start + " BYSCORE REV");
+            List<Long> inside = scores(start, stop).stream()
+                    .filter(one -> one != start && one != stop)
+                    .toList();
             assertRange(inside, "ZRANGE b (" + start + " (" + stop + " BYSCORE");
-            assertEquals(
-                    "DONE {\"count\":" + inside.size() + "}",
-                    send("ZCOUNT b (" + start + " (" + stop));
+            assertEquals("DONE {\"count\":" + inside.size() + "}", send("ZCOUNT b (" + start + " (" + stop));
         }
     }
 
@@ -72,33 +66,13 @@ class SortedSetRangeProperties {
         String board = "GET /v1/leaderboards/{id}";
         // when a client names the greatest numbers that the fields take, then nothing overflows
         assertEquals(List.of(0L, 1L, 2L), users(http.call(board, "id", "b", "limit", "1000")));
-        assertEquals(
-                List.of(),
-                users(http.call(board, "id", "b", "limit", "1000", "cursor", "2147483647")));
+        assertEquals(List.of(), users(http.call(board, "id", "b", "limit", "1000", "cursor", "2147483647")));
         assertEquals(
                 List.of(0L, 1L, 2L),
-                users(
-                        http.call(
-                                board + "/users/{user}/around",
-                                "id",
-                                "b",
-                                "user",
-                                "u1",
-                                "n",
-                                "500")));
+                users(http.call(board + "/users/{user}/around", "id", "b", "user", "u1", "n", "500")));
         assertEquals(
                 List.of(0L, 1L, 2L, 0L, 1L, 2L),
-                users(
-                        http.call(
-                                board + "/view",
-                                "id",
-                                "b",
-                                "user",
-                                "u2",
-                                "top",
-                                "1000",
-                                "around",
-                                "500")));
+                users(http.call(board + "/view", "id", "b", "user", "u2", "top", "1000", "around", "500")));
         assertEquals(List.of(0L, 1L, 2L), numbers(MEMBER, send("ZAROUND b u1 500")));
     }
 
@@ -117,7 +91,9 @@ class SortedSetRangeProperties {
     private List<Long> places(long start, long stop) {
         long first = start < 0 ? Math.max(0, size + start) : start;
         long last = stop < 0 ? size + stop : Math.min(stop, size - 1L);
-        return first > last ? List.of() : LongStream.rangeClosed(first, last).boxed().toList();
+        return first > last
+                ? List.of()
+                : LongStream.rangeClosed(first, last).boxed().toList();
     }
 
     private List<Long> scores(long least, long most) {
@@ -130,7 +106,10 @@ class SortedSetRangeProperties {
     private static List<Long> limited(List<Long> members, long offset, long count) {
         return offset < 0
                 ? List.of()
-                : members.stream().skip(offset).limit(count < 0 ? Long.MAX_VALUE : count).toList();
+                : members.stream()
+                        .skip(offset)
+                        .limit(count < 0 ? Long.MAX_VALUE : count)
+                        .toList();
     }
 
     /** The members at these places if the highest score is at 0. */
@@ -159,13 +138,11 @@ class SortedSetRangeProperties {
 
     private String send(String line) {
         List<String> words = List.of(line.split(" "));
-        RespCommand<Leaderboards> command =
-                feature.respCommands().stream()
-                        .filter(one -> one.name().equals(words.get(0)))
-                        .findFirst()
-                        .orElseThrow();
-        Read<Verb.Demand<Leaderboards>> read =
-                command.reader().read(0, words.subList(1, words.size()));
+        RespCommand<Leaderboards> command = feature.respCommands().stream()
+                .filter(one -> one.name().equals(words.get(0)))
+                .findFirst()
+                .orElseThrow();
+        Read<Verb.Demand<Leaderboards>> read = command.reader().read(0, words.subList(1, words.size()));
         Verb.Demand<Leaderboards> demand = ((Read.Good<Verb.Demand<Leaderboards>>) read).value();
         String answer = JsonText.of(live.serve(demand));
         live.commitAll();

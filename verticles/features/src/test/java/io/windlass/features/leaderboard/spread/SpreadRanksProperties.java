@@ -20,8 +20,7 @@ import java.util.regex.Pattern;
 /** A leaderboard in three partitions has the ranks of one list of all members. */
 class SpreadRanksProperties {
     private static final String BOARD = "/v1/leaderboards/{id}";
-    private static final Pattern ENTRY =
-            Pattern.compile("\"rank\":(\\d+),\"user\":\"(\\w+)\",\"score\":(-?\\d+)");
+    private static final Pattern ENTRY = Pattern.compile("\"rank\":(\\d+),\"user\":\"(\\w+)\",\"score\":(-?\\d+)");
     private static final int USERS = 40;
 
     private final CalledGroup<Leaderboards> group = CalledGroup.of(new LeaderboardFeature(), 3);
@@ -38,16 +37,7 @@ class SpreadRanksProperties {
         Random random = new Random(seed);
         for (String order : List.of("desc", "asc")) {
             sign = order.equals("desc") ? 1 : -1;
-            call(
-                    "POST /v1/leaderboards",
-                    "id",
-                    "chess",
-                    "operator",
-                    "set",
-                    "partition",
-                    "hash",
-                    "order",
-                    order);
+            call("POST /v1/leaderboards", "id", "chess", "operator", "set", "partition", "hash", "order", order);
             play(random);
             call("DELETE " + BOARD, "id", "chess");
             scores.clear();
@@ -74,25 +64,18 @@ class SpreadRanksProperties {
             Shown one = all.get(i);
             assertEquals(scores.get(one.user()), one.score());
             assertEquals(rank(one.score()), one.rank(), one.user());
-            assertTrue(
-                    i == 0 || sign * all.get(i - 1).score() >= sign * one.score(), all::toString);
+            assertTrue(i == 0 || sign * all.get(i - 1).score() >= sign * one.score(), all::toString);
         }
         int place = all.stream().map(Shown::user).toList().indexOf(user);
-        List<Shown> near =
-                all.subList(Math.max(0, place - each), Math.min(all.size(), place + each + 1));
+        List<Shown> near = all.subList(Math.max(0, place - each), Math.min(all.size(), place + each + 1));
         Object[] who = {"id", "chess", "user", user};
-        assertEquals(
-                near,
-                shown(call("GET " + BOARD + "/users/{user}/around", with(who, "n", "" + each))));
+        assertEquals(near, shown(call("GET " + BOARD + "/users/{user}/around", with(who, "n", "" + each))));
         assertEquals(List.of(all.get(place)), shown(call("GET " + BOARD + "/users/{user}", who)));
         List<Shown> view = new ArrayList<>(all.subList(0, Math.min(3, all.size())));
         view.addAll(near);
-        assertEquals(
-                view,
-                shown(call("GET " + BOARD + "/view", with(who, "top", "3", "around", "" + each))));
+        assertEquals(view, shown(call("GET " + BOARD + "/view", with(who, "top", "3", "around", "" + each))));
         List<String> friends = scores.keySet().stream().limit(5).toList();
-        List<Shown> among =
-                shown(call("POST " + BOARD + "/members", "id", "chess", "users", friends));
+        List<Shown> among = shown(call("POST " + BOARD + "/members", "id", "chess", "users", friends));
         assertEquals(
                 friends.stream()
                         .map(scores::get)
@@ -103,7 +86,10 @@ class SpreadRanksProperties {
     }
 
     private long rank(long score) {
-        return 1 + scores.values().stream().filter(other -> sign * other > sign * score).count();
+        return 1
+                + scores.values().stream()
+                        .filter(other -> sign * other > sign * score)
+                        .count();
     }
 
     private String call(String words, Object... fields) {
@@ -120,11 +106,7 @@ class SpreadRanksProperties {
         List<Shown> entries = new ArrayList<>();
         Matcher found = ENTRY.matcher(answer);
         while (found.find()) {
-            entries.add(
-                    new Shown(
-                            Long.parseLong(found.group(1)),
-                            found.group(2),
-                            Long.parseLong(found.group(3))));
+            entries.add(new Shown(Long.parseLong(found.group(1)), found.group(2), Long.parseLong(found.group(3))));
         }
         return entries;
     }

@@ -35,13 +35,12 @@ class ReconciliationTest {
     }
 
     private String correct(String answer, int number) {
-        String result =
-                shop.page(
-                        "POST " + MISMATCHES + "/{mismatch_id}/resolve",
-                        Map.of("action", "correct", "reason", "checked"),
-                        "",
-                        id(answer),
-                        Integer.toString(number));
+        String result = shop.page(
+                "POST " + MISMATCHES + "/{mismatch_id}/resolve",
+                Map.of("action", "correct", "reason", "checked"),
+                "",
+                id(answer),
+                Integer.toString(number));
         shop.book();
         return result;
     }
@@ -112,22 +111,16 @@ class ReconciliationTest {
         shop.sell("p\"1", "o-1");
         shop.sell("-2", "o-2");
         assertHas(
-                upload(
-                        HEADING
-                                + "charge,p\"1,30,USD,declined\ncharge,p\"1,30.0000,USD\n"
-                                + HEADING
-                                + "charge,'-2,30,USD\nfee,f-1,-1,USD\n,Total,59,USD"),
+                upload(HEADING
+                        + "charge,p\"1,30,USD,declined\ncharge,p\"1,30.0000,USD\n"
+                        + HEADING
+                        + "charge,'-2,30,USD\nfee,f-1,-1,USD\n,Total,59,USD"),
                 "'lines':3,'matched':3,'mismatches':0");
     }
 
     @Test
     void anUnreadableRowIsNamed() {
-        for (String row :
-                List.of(
-                        "p-1,,USD",
-                        "p-1,3.0E+1,USD",
-                        "p-1,30,DOLLAR",
-                        "p".repeat(70_000) + ",30,USD")) {
+        for (String row : List.of("p-1,,USD", "p-1,3.0E+1,USD", "p-1,30,DOLLAR", "p".repeat(70_000) + ",30,USD")) {
             assertHas(upload("reference,amount,currency\r\n" + row), "unreadable-file", "row 2");
         }
     }

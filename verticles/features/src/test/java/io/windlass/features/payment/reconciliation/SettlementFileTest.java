@@ -20,16 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SettlementFileTest {
     private static final Denomination DOLLAR = new Denomination(1, "USD", 2);
-    private static final String EXCEL =
-            """
+    private static final String EXCEL = """
             Abrechnung für März;;
 
             Payment ID;Betrag;Currency
             p-1;1.030,00;usd
             "p;2";-7,5;USD
             ;1.022,50;
-            """
-                    .replace("\n", "\r\n");
+            """.replace("\n", "\r\n");
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16", "windows-1252"})
@@ -38,32 +36,21 @@ class SettlementFileTest {
         assertEquals(
                 List.of("charge p-1 1.030,00 USD", "refund p;2 -7,5 USD"),
                 lines(EXCEL.getBytes(Charset.forName(charset)), 1 << 20).stream()
-                        .map(
-                                line ->
-                                        line.kind().word()
-                                                + " "
-                                                + line.reference()
-                                                + " "
-                                                + line.amount().text()
-                                                + " "
-                                                + line.currency())
+                        .map(line -> line.kind().word()
+                                + " "
+                                + line.reference()
+                                + " "
+                                + line.amount().text()
+                                + " "
+                                + line.currency())
                         .toList());
     }
 
     @Test
     void theSandboxMakesEveryMistakeWhenItIsAsked() {
-        List<SettlementItem> entries =
-                Stream.of("p-1", "p-2", "p-3", "p-4")
-                        .map(
-                                id ->
-                                        SettlementItem.of(
-                                                0,
-                                                SettlementItem.Kind.CHARGE,
-                                                id,
-                                                DOLLAR,
-                                                3_000,
-                                                0))
-                        .toList();
+        List<SettlementItem> entries = Stream.of("p-1", "p-2", "p-3", "p-4")
+                .map(id -> SettlementItem.of(0, SettlementItem.Kind.CHARGE, id, DOLLAR, 3_000, 0))
+                .toList();
         String file = SandboxFile.wrong(entries);
         assertEquals(
                 List.of(
@@ -73,14 +60,11 @@ class SettlementFileTest {
                         "p-3 30.00 true",
                         "unknown-1 30.00 false"),
                 lines(file.getBytes(StandardCharsets.UTF_8), 1 << 20).stream()
-                        .map(
-                                one ->
-                                        one.reference()
-                                                + " "
-                                                + one.amount().text()
-                                                + " "
-                                                + (one.verdict()
-                                                        == SettlementColumns.Verdict.FAILED))
+                        .map(one -> one.reference()
+                                + " "
+                                + one.amount().text()
+                                + " "
+                                + (one.verdict() == SettlementColumns.Verdict.FAILED))
                         .toList());
     }
 
@@ -114,36 +98,28 @@ class SettlementFileTest {
         assertEquals(
                 Optional.ofNullable(units),
                 SettledAmount.of(amount)
-                        .map(
-                                one ->
-                                        one.units(scale, Optional.empty())
-                                                        instanceof Read.Good<Long> good
-                                                ? good.value()
-                                                : null));
+                        .map(one -> one.units(scale, Optional.empty()) instanceof Read.Good<Long> good
+                                ? good.value()
+                                : null));
     }
 
     @Test
     void rowsAreNumberedAsInASpreadsheetAndStrayQuotesAreText() {
         String text =
-                "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\""
-                        + " disk\np-3,3.00,\"shut\"";
+                "reference,amount,note\n\np-1,1.00,\"a\n\n\n\n\n\n\nb\"\n\"p\"-2,2.00,5\"" + " disk\np-3,3.00,\"shut\"";
 
         assertEquals(
                 List.of("3 p-1 1.00", "4 p-2 2.00", "5 p-3 3.00"),
                 lines(text.getBytes(StandardCharsets.UTF_8), 1 << 20).stream()
-                        .map(one -> one.row() + " " + one.reference() + " " + one.amount().text())
+                        .map(one -> one.row() + " " + one.reference() + " "
+                                + one.amount().text())
                         .toList());
     }
 
     @Test
     void partsMayEndAnywhere() {
-        String text =
-                "reference;amount;note\r\n" + "pä;1,50;\"a \"\"b\"\"\r\nc\"\r\n\r\n".repeat(40);
-        for (Charset charset :
-                List.of(
-                        StandardCharsets.UTF_8,
-                        StandardCharsets.UTF_16,
-                        StandardCharsets.UTF_16LE)) {
+        String text = "reference;amount;note\r\n" + "pä;1,50;\"a \"\"b\"\"\r\nc\"\r\n\r\n".repeat(40);
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16, StandardCharsets.UTF_16LE)) {
             byte[] bytes = text.getBytes(charset);
             assertEquals(40, lines(bytes, bytes.length).size());
             for (int size = 61; size < 90; size++) {
@@ -157,12 +133,9 @@ class SettlementFileTest {
         List<SettlementColumns.Line> lines = new ArrayList<>();
         for (int at = 0; at < bytes.length; at += partBytes) {
             int end = Math.min(bytes.length, at + partBytes);
-            lines.addAll(
-                    ((Read.Good<List<SettlementColumns.Line>>)
-                                    file.read(
-                                            Arrays.copyOfRange(bytes, at, end),
-                                            end == bytes.length))
-                            .value());
+            lines.addAll(((Read.Good<List<SettlementColumns.Line>>)
+                            file.read(Arrays.copyOfRange(bytes, at, end), end == bytes.length))
+                    .value());
         }
         return lines;
     }

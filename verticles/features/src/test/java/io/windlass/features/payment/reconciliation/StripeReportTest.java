@@ -23,14 +23,11 @@ class StripeReportTest {
     void sellAndRefund() {
         shop.open("p-1", "o-1");
         shop.answer(
-                "session",
-                StripeModel.ok(
-                        Map.of("id", "cs_1", "payment_status", "paid", "payment_intent", "pi_1")));
+                "session", StripeModel.ok(Map.of("id", "cs_1", "payment_status", "paid", "payment_intent", "pi_1")));
         shop.refund("p-1", "o-1", "r-1", "10.00");
     }
 
-    private static String row(
-            String gross, String category, String source, String payment, String refund) {
+    private static String row(String gross, String category, String source, String payment, String refund) {
         return String.join(
                         ",",
                         "txn_1,2027-01-15 08:01:00,usd",
@@ -53,10 +50,7 @@ class StripeReportTest {
         String answer = upload(HEADING + rows);
         assertHas(answer, "'mismatches':" + count);
         return shop.page(
-                "GET /v1/reconciliations/{reconciliation_id}/mismatches",
-                Map.of(),
-                "",
-                answer.split("\"", -1)[3]);
+                "GET /v1/reconciliations/{reconciliation_id}/mismatches", Map.of(), "", answer.split("\"", -1)[3]);
     }
 
     @Test
@@ -73,12 +67,10 @@ class StripeReportTest {
 
     @Test
     void convertedAmountsAreComparedInTheBuyersCurrency() {
-        mismatches(
-                """
+        mismatches("""
                 txn_1,,eur,27.61,1.15,26.46,charge,ch_1,30.00,usd,p-1,
                 txn_2,,eur,-9.22,0.00,-9.22,refund,re_1,-10.00,usd,p-1,r-1
-                """,
-                0);
+                """, 0);
     }
 
     @Test
@@ -119,20 +111,17 @@ class StripeReportTest {
     @Test
     void theDashboardsBalanceHistoryIsRead() {
         assertHas(
-                upload(
-                        "id,Type,Source,Amount,Fee,Net,Currency,Available On (UTC),"
-                                + "payment_id (metadata),refund_id (metadata)\n"
-                                + "txn_1,charge,ch_1,30.00,1.17,28.83,usd,,p-1,\n"
-                                + "txn_2,refund,re_1,-10.00,0.00,-10.00,usd,,,r-1\n"),
+                upload("id,Type,Source,Amount,Fee,Net,Currency,Available On (UTC),"
+                        + "payment_id (metadata),refund_id (metadata)\n"
+                        + "txn_1,charge,ch_1,30.00,1.17,28.83,usd,,p-1,\n"
+                        + "txn_2,refund,re_1,-10.00,0.00,-10.00,usd,,,r-1\n"),
                 "'matched':2,'mismatches':0");
     }
 
     @Test
     void aReportWithoutOurIdsIsRefusedWithTheColumnsToAdd() {
         assertHas(
-                upload(
-                        "balance_transaction_id,currency,gross,reporting_category\n"
-                                + "txn_1,usd,30,charge"),
+                upload("balance_transaction_id,currency,gross,reporting_category\n" + "txn_1,usd,30,charge"),
                 "unreadable-file",
                 "payment_metadata[payment_id]");
         assertHas(

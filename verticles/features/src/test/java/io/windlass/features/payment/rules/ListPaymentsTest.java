@@ -27,14 +27,13 @@ class ListPaymentsTest {
     void pagesHaveEachPaymentOnceEvenWithinOneFrame() {
         shop.sell("p-1", "o-1");
         for (String id : List.of("p-3", "p-4", "p-2")) {
-            shop.node.payments.submit(
-                    new ShopCommand.OpenPayment(
-                            Shop.id(id),
-                            new Payment.Buyer("u1", "https://shop.example/"),
-                            List.of(new Order.Wanted(id, "s1", "1", "USD")),
-                            id,
-                            "secret",
-                            false));
+            shop.node.payments.submit(new ShopCommand.OpenPayment(
+                    Shop.id(id),
+                    new Payment.Buyer("u1", "https://shop.example/"),
+                    List.of(new Order.Wanted(id, "s1", "1", "USD")),
+                    id,
+                    "secret",
+                    false));
         }
         shop.node.commit();
         shop.sell("p-5", "o-5");

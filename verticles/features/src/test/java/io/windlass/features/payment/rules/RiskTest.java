@@ -20,13 +20,11 @@ class RiskTest {
     private final Shop shop = new Shop(PaymentSettings.Stripe.NONE);
 
     private String pay() {
-        return shop.call(
-                "POST /sandbox/payments/{payment_id}/pay", "payment_id", "p-1", "card", "pays");
+        return shop.call("POST /sandbox/payments/{payment_id}/pay", "payment_id", "p-1", "card", "pays");
     }
 
     private String limit(String currency, String amount) {
-        return shop.call(
-                RULES, "amount_limits", List.of(Map.of("currency", currency, "amount", amount)));
+        return shop.call(RULES, "amount_limits", List.of(Map.of("currency", currency, "amount", amount)));
     }
 
     @Test
@@ -69,9 +67,7 @@ class RiskTest {
     void aRejectedOrUndecidedPaymentFails() {
         shop.call(RULES, "service_url", SERVICE);
         shop.open("p-1", "o-1");
-        shop.answer(
-                "review",
-                StripeModel.ok(Map.of("decision", "reject", "reason", "stolen".repeat(20_000))));
+        shop.answer("review", StripeModel.ok(Map.of("decision", "reject", "reason", "stolen".repeat(20_000))));
         assertHas(shop.show("p-1"), "FAILED", "risk service: stolen");
         shop.open("p-2", "o-1");
         shop.pass(Duration.ofMinutes(10));
@@ -113,8 +109,6 @@ class RiskTest {
         atStripe.open("p-1", "o-1");
         assertEquals(1, atStripe.pass(Duration.ZERO).size());
         atStripe.answer("review", APPROVE);
-        assertHas(
-                atStripe.answer("session", CallResult.failed("lost")).url(),
-                "/v1/checkout/sessions");
+        assertHas(atStripe.answer("session", CallResult.failed("lost")).url(), "/v1/checkout/sessions");
     }
 }

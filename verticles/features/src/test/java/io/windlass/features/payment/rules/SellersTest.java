@@ -54,12 +54,10 @@ class SellersTest {
                 IntStream.range(0, 50).mapToObj(i -> "o".repeat(250) + i).toArray(String[]::new);
         shop.open("p-1", orders);
         shop.call("POST /v1/payments/{payment_id}/cancel", "payment_id", "p-1");
-        Announcement news =
-                (Announcement)
-                        shop.feature().effects(shop.committed(), Long.MAX_VALUE - 1).stream()
-                                .findFirst()
-                                .orElseThrow()
-                                .call();
+        Announcement news = (Announcement) shop.feature().effects(shop.committed(), Long.MAX_VALUE - 1).stream()
+                .findFirst()
+                .orElseThrow()
+                .call();
         String body = JsonText.of(news.data());
         assertTrue(body.contains("CANCELLED") && body.length() < 16 * 1024, body);
         assertEquals(1, shop.committed().parcels.count());

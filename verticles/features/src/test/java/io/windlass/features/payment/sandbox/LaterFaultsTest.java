@@ -34,8 +34,7 @@ class LaterFaultsTest {
     }
 
     private String payOut() {
-        return shop.call(
-                "POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00");
+        return shop.call("POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00");
     }
 
     private String upload(String file, Map<String, String> options) {
@@ -49,9 +48,7 @@ class LaterFaultsTest {
         assertFalse(shop.announced().contains("payment.refunded"));
         shop.pass(Duration.ofHours(25));
         assertHas(shop.announced(), "payment.refunded", "'refund_id':'r-1','order_id':'o-1'");
-        assertHas(
-                shop.simulate("refund_fails", "refund_id", "r-1"),
-                "'refunded':'0.00','refunds_failed':'10.00'");
+        assertHas(shop.simulate("refund_fails", "refund_id", "r-1"), "'refunded':'0.00','refunds_failed':'10.00'");
         assertHas(shop.announced(), "refund.failed");
         assertHas(shop.balance(), "'payable':'27.00'");
         assertHas(shop.call("GET /v1/refunds", "status", "FAILED"), "r-1");
@@ -134,12 +131,7 @@ class LaterFaultsTest {
     @Test
     void moneyOfTheSandboxStaysApartFromATenantsOwnAccount() {
         String account =
-                shop.call(
-                        "PUT /v1/psp/stripe",
-                        "secret_key",
-                        "sk_live_hidden",
-                        "webhook_secret",
-                        "whsec_hidden");
+                shop.call("PUT /v1/psp/stripe", "secret_key", "sk_live_hidden", "webhook_secret", "whsec_hidden");
         assertFalse((account + shop.node.log()).contains("hidden"));
         shop.pass(Duration.ofSeconds(1));
         assertHas(payOut(), "insufficient-balance");
@@ -152,53 +144,26 @@ class LaterFaultsTest {
         HttpCall call = shop.answer("session", StripeModel.ok(Map.of("id", "cs_2")));
         assertEquals("Bearer sk_live_hidden", call.headers().get("Authorization"));
         Map<String, Object> paid =
-                Map.of(
-                        "id",
-                        "cs_2",
-                        "payment_status",
-                        "paid",
-                        "metadata",
-                        Map.of("payment_id", "p-2"));
-        assertHas(
-                shop.webhook("checkout.session.completed", paid, "whsec_other", "0"),
-                "invalid-signature");
+                Map.of("id", "cs_2", "payment_status", "paid", "metadata", Map.of("payment_id", "p-2"));
+        assertHas(shop.webhook("checkout.session.completed", paid, "whsec_other", "0"), "invalid-signature");
         shop.webhook("checkout.session.completed", paid, "whsec_hidden", "0");
         shop.call("POST /v1/orders/{order_id}/delivered", "order_id", "o-2");
         assertHas(payOut(), "seller-has-no-account");
         assertHas(
                 shop.call(
-                        "POST /v1/payouts",
-                        "payout_id",
-                        "out-1",
-                        "seller_id",
-                        "s1",
-                        "amount",
-                        "27.00",
-                        "manual",
-                        true),
+                        "POST /v1/payouts", "payout_id", "out-1", "seller_id", "s1", "amount", "27.00", "manual", true),
                 "'manual':true");
     }
 
     @Test
     void aSellerKeepsWhatItsRequestLeavesOut() {
         String put = "PUT /v1/sellers/{seller_id}";
-        shop.call(
-                put, "seller_id", "s1", "name", "A", "currency", "USD", "stripe_account", "acct_1");
+        shop.call(put, "seller_id", "s1", "name", "A", "currency", "USD", "stripe_account", "acct_1");
         shop.call(put, "seller_id", "s1", "name", "B", "currency", "USD");
         assertHas(
                 shop.call("GET /v1/sellers"),
                 "'name':'B','currency':'USD','fee_percent':'10','stripe_account':'acct_1'");
-        assertFalse(
-                shop.call(
-                                put,
-                                "seller_id",
-                                "s1",
-                                "name",
-                                "B",
-                                "currency",
-                                "USD",
-                                "stripe_account",
-                                FieldType.NULL)
-                        .contains("acct_1"));
+        assertFalse(shop.call(put, "seller_id", "s1", "name", "B", "currency", "USD", "stripe_account", FieldType.NULL)
+                .contains("acct_1"));
     }
 }

@@ -27,24 +27,23 @@ class SandboxTest {
     @BeforeEach
     void pay() {
         shop.open("p-1", "o-1");
-        String token =
-                shop.committed().payments.find(Shop.id("p-1")).orElseThrow().checkout().token();
-        shop.page(
-                "POST /sandbox/checkout/{token}",
-                Map.of("card_number", "4242 4242 4242 4242"),
-                "",
-                token);
+        String token = shop.committed()
+                .payments
+                .find(Shop.id("p-1"))
+                .orElseThrow()
+                .checkout()
+                .token();
+        shop.page("POST /sandbox/checkout/{token}", Map.of("card_number", "4242 4242 4242 4242"), "", token);
     }
 
     private PaymentEffects after(int seconds, Fault... faults) {
-        PaymentSettings settings =
-                new PaymentSettings(
-                        () -> "http://localhost:8080",
-                        "",
-                        Set.of(faults),
-                        PaymentSettings.Stripe.NONE,
-                        Optional.empty(),
-                        () -> 7);
+        PaymentSettings settings = new PaymentSettings(
+                () -> "http://localhost:8080",
+                "",
+                Set.of(faults),
+                PaymentSettings.Stripe.NONE,
+                Optional.empty(),
+                () -> 7);
         return new PaymentEffects(
                 shop.committed(),
                 settings,

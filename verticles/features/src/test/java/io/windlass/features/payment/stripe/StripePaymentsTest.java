@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
 class StripePaymentsTest {
     private static final long HOUR = 3_600_000_000_000L;
     private static final StripeNews NOTHING = new StripeNews("", "", "", false, false, false);
-    private static final StripeNews OPEN =
-            new StripeNews("cs_1", "http://a", "", false, false, false);
+    private static final StripeNews OPEN = new StripeNews("cs_1", "http://a", "", false, false, false);
     private static final StripeNews PAID = new StripeNews("cs_1", "", "pi_1", true, false, true);
 
     private final Shop shop = new Shop(Shop.STRIPE);
@@ -39,17 +38,13 @@ class StripePaymentsTest {
         if (session(payment).sessionId().isEmpty()) {
             answer(payment, true, false, OPEN);
         }
-        shop.submit(
-                new StripeCommand.NoteSession(
-                        Shop.id(payment), StripeCommand.MESSAGE, true, false, news, ""));
+        shop.submit(new StripeCommand.NoteSession(Shop.id(payment), StripeCommand.MESSAGE, true, false, news, ""));
     }
 
     /** Answers what Stripe is asked about a payment now. */
     private void answer(String payment, boolean isAnswered, boolean isRefused, StripeNews news) {
         int attempt = session(payment).retry().attempts();
-        shop.submit(
-                new StripeCommand.NoteSession(
-                        Shop.id(payment), attempt, isAnswered, isRefused, news, ""));
+        shop.submit(new StripeCommand.NoteSession(Shop.id(payment), attempt, isAnswered, isRefused, news, ""));
     }
 
     private StripeSession session(String payment) {
@@ -119,17 +114,11 @@ class StripePaymentsTest {
         assertEquals("POST", call(now + HOUR).method());
         Effect<Payments> later = refund(now + 24 * HOUR);
         assertEquals("GET", ((HttpCall) later.call()).method());
-        CallResult none =
-                CallResult.of(200, new JsonMembers(Map.of("data", List.of(), "has_more", false)));
+        CallResult none = CallResult.of(200, new JsonMembers(Map.of("data", List.of(), "has_more", false)));
         shop.submit(later.then().apply(none));
         assertEquals("POST", call(refunding().retry().nextNanos()).method());
-        CallResult found =
-                CallResult.of(
-                        200,
-                        new JsonMembers(
-                                Map.of(
-                                        "data",
-                                        List.of(Map.of("metadata", Map.of("refund_id", "r-1"))))));
+        CallResult found = CallResult.of(
+                200, new JsonMembers(Map.of("data", List.of(Map.of("metadata", Map.of("refund_id", "r-1"))))));
         shop.submit(refund(refunding().retry().nextNanos() + 24 * HOUR).then().apply(found));
         assertEquals(0, shop.committed().refunding.count());
     }
@@ -155,13 +144,8 @@ class StripePaymentsTest {
         news("p-1", PAID);
         shop.refund("p-1", "o-1", "r-1", "10.00");
         while (!refunding().retry().isOver()) {
-            shop.submit(
-                    new StripeCommand.NoteRefund(
-                            new Refund.Id(0, "r-1"),
-                            refunding().retry().attempts(),
-                            false,
-                            "status 400",
-                            false));
+            shop.submit(new StripeCommand.NoteRefund(
+                    new Refund.Id(0, "r-1"), refunding().retry().attempts(), false, "status 400", false));
         }
         String stuck = shop.call("GET /v1/payments/stuck");
         assertTrue(stuck.contains("\"refund_id\":\"r-1\""), stuck);
@@ -190,11 +174,8 @@ class StripePaymentsTest {
         shop.open("p-1", "o-1");
         news("p-1", new StripeNews("cs_1", "", "pi_1", false, false, true));
         assertHas(shop.show("p-1"), "PROCESSING");
-        shop.submit(
-                StripeCommand.NoteSession.ofWebhook(
-                        Shop.id("p-1"),
-                        "checkout.session.async_payment_failed",
-                        new JsonMembers(Map.of("id", "cs_1"))));
+        shop.submit(StripeCommand.NoteSession.ofWebhook(
+                Shop.id("p-1"), "checkout.session.async_payment_failed", new JsonMembers(Map.of("id", "cs_1"))));
         assertHas(shop.show("p-1"), "FAILED");
     }
 
@@ -209,28 +190,25 @@ class StripePaymentsTest {
                 "PENDING",
                 "pending at Stripe",
                 "retry_at");
-        Map<String, Object> made =
-                Map.of("id", "re_1", "status", "succeeded", "metadata", Map.of("refund_id", "r-1"));
+        Map<String, Object> made = Map.of("id", "re_1", "status", "succeeded", "metadata", Map.of("refund_id", "r-1"));
         assertEquals(
                 "GET",
-                shop.answer("refund", StripeModel.ok(Map.of("data", List.of(made)))).method());
+                shop.answer("refund", StripeModel.ok(Map.of("data", List.of(made))))
+                        .method());
         assertHas(shop.call("GET /v1/refunds/{refund_id}", "refund_id", "r-1"), "SUCCEEDED");
     }
 
     @Test
     void anIncompleteListDoesNotProveThatARefundIsMissing() {
-        assertFalse(
-                StripeAnswer.ofList(CallResult.of(200, JsonMembers.NONE), "refund_id", "r-1")
-                        .isAbsent());
-        assertFalse(
-                StripeAnswer.ofList(StripeModel.ok(Map.of("has_more", true)), "refund_id", "r-1")
-                        .isAbsent());
+        assertFalse(StripeAnswer.ofList(CallResult.of(200, JsonMembers.NONE), "refund_id", "r-1")
+                .isAbsent());
+        assertFalse(StripeAnswer.ofList(StripeModel.ok(Map.of("has_more", true)), "refund_id", "r-1")
+                .isAbsent());
     }
 
     @Test
     void aRevokedKeyDoesNotFailAPayoutThatMayHaveBeenMade() {
-        JsonMembers error =
-                new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error")));
+        JsonMembers error = new JsonMembers(Map.of("error", Map.of("type", "invalid_request_error")));
         assertFalse(StripeAnswer.ofCreation(CallResult.of(401, error)).isRefused());
         assertTrue(StripeAnswer.ofCreation(CallResult.of(400, error)).isRefused());
     }

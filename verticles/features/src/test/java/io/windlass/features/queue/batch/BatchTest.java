@@ -51,8 +51,7 @@ class BatchTest {
         assertTrue(changed(Batch.MAX_TIME, 1).isSound());
         assertFalse(changed(Batch.ATTRIBUTES + 1, 0x20).isSound(), "a control batch");
         assertFalse(changed(Batch.ATTRIBUTES + 1, 7).isSound(), "an unknown codec");
-        assertEquals(
-                "invalid-record", check(changed(Batch.HEAD, 2)), "a record of the wrong length");
+        assertEquals("invalid-record", check(changed(Batch.HEAD, 2)), "a record of the wrong length");
     }
 
     @Test

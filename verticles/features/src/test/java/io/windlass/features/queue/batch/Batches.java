@@ -61,12 +61,11 @@ public final class Batches {
     /** A batch of equal messages with a value of zeros and empty headers. */
     public static Batch of(int count, int valueBytes, int headers) {
         KeyedValue.Header header = new KeyedValue.Header("", Optional.empty());
-        KeyedValue message =
-                new KeyedValue(
-                        1,
-                        Optional.empty(),
-                        Optional.of(ByteBuffer.allocate(valueBytes)),
-                        Collections.nCopies(headers, header));
+        KeyedValue message = new KeyedValue(
+                1,
+                Optional.empty(),
+                Optional.of(ByteBuffer.allocate(valueBytes)),
+                Collections.nCopies(headers, header));
         return BatchWriter.write(Collections.nCopies(count, message));
     }
 
@@ -81,8 +80,7 @@ public final class Batches {
             throw new UncheckedIOException(e);
         }
         ByteBuffer batch = ByteBuffer.wrap(all.toByteArray());
-        batch.putInt(Batch.LENGTH, all.size() - Batch.AFTER_LENGTH)
-                .putShort(Batch.ATTRIBUTES, (short) 1);
+        batch.putInt(Batch.LENGTH, all.size() - Batch.AFTER_LENGTH).putShort(Batch.ATTRIBUTES, (short) 1);
         return summed(batch.putInt(Batch.COUNT, count).putInt(Batch.LAST_DELTA, count - 1));
     }
 
@@ -92,15 +90,14 @@ public final class Batches {
     }
 
     private static Batch summed(ByteBuffer batch) {
-        int crc =
-                Hashes.crc32c(
-                        Bytes.array(batch), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
+        int crc = Hashes.crc32c(Bytes.array(batch), Batch.ATTRIBUTES, batch.capacity() - Batch.ATTRIBUTES);
         return new Batch(batch.putInt(Batch.CRC, crc));
     }
 
     /** The pieces of a fetch in one buffer. */
     public static ByteBuffer joined(List<ByteBuffer> pieces) {
-        ByteBuffer all = ByteBuffer.allocate(pieces.stream().mapToInt(ByteBuffer::remaining).sum());
+        ByteBuffer all = ByteBuffer.allocate(
+                pieces.stream().mapToInt(ByteBuffer::remaining).sum());
         pieces.forEach(piece -> all.put(piece.duplicate()));
         return all.flip();
     }
@@ -109,12 +106,11 @@ public final class Batches {
      * A copy that a producer sends in a transaction; {@code number} is that of its first message.
      */
     public static Batch transactional(Batch plain, long producer, int epoch, int number) {
-        return Batch.sealed(
-                plain.copy()
-                        .putShort(Batch.ATTRIBUTES, (short) (plain.codec() | Batch.TRANSACTIONAL))
-                        .putLong(Batch.PRODUCER, producer)
-                        .putShort(Batch.PRODUCER_EPOCH, (short) epoch)
-                        .putInt(Batch.PRODUCER_SEQUENCE, number));
+        return Batch.sealed(plain.copy()
+                .putShort(Batch.ATTRIBUTES, (short) (plain.codec() | Batch.TRANSACTIONAL))
+                .putLong(Batch.PRODUCER, producer)
+                .putShort(Batch.PRODUCER_EPOCH, (short) epoch)
+                .putInt(Batch.PRODUCER_SEQUENCE, number));
     }
 
     /** Whether consumers pass over a batch because it is a marker. */

@@ -88,14 +88,10 @@ class CompactionModelTest {
         SortedMap<Long, String> left = check();
         assertEquals(left, user.poll(LANE, "workers"));
         assertEquals(table(left).size(), left.size(), "a key twice, or a tombstone");
-        assertTrue(
-                needed().stream()
-                                .filter(
-                                        event ->
-                                                event instanceof Sent
-                                                        || event instanceof ParticipantEvent)
-                                .count()
-                        <= 1);
+        assertTrue(needed().stream()
+                        .filter(event -> event instanceof Sent || event instanceof ParticipantEvent)
+                        .count()
+                <= 1);
         assertTrue(needed().size() <= left.size() + 3);
         assertEquals(0, unpacker.memory().used());
         user.checkReplay();
@@ -123,10 +119,7 @@ class CompactionModelTest {
     private void send(boolean isTransactional) {
         List<String> messages = new ArrayList<>();
         for (int i = random.nextInt(4); i >= 0; i--) {
-            messages.add(
-                    "k"
-                            + random.nextInt(keys)
-                            + (random.nextInt(5) == 0 ? "" : "=" + random.nextInt()));
+            messages.add("k" + random.nextInt(keys) + (random.nextInt(5) == 0 ? "" : "=" + random.nextInt()));
         }
         Batch batch = KafkaUser.batch(messages);
         batch = random.nextInt(4) == 0 ? Batches.gzipped(batch, messages.size()) : batch;
@@ -175,15 +168,8 @@ class CompactionModelTest {
         long offset = Math.min(lane.end(), lane.start() + random.nextInt(40));
         assertInstanceOf(
                 Answer.Accepted.class,
-                user.queue.run(
-                        logs ->
-                                new DeleteMessages(
-                                                new Topic.Id(0, "state"),
-                                                0,
-                                                offset,
-                                                false,
-                                                Optional.empty())
-                                        .run(SpreadTopics.NONE)));
+                user.queue.run(logs -> new DeleteMessages(new Topic.Id(0, "state"), 0, offset, false, Optional.empty())
+                        .run(SpreadTopics.NONE)));
     }
 
     private void endJob() {
@@ -194,9 +180,7 @@ class CompactionModelTest {
     /** Cleans until nothing is due; the last message has a key of its own. */
     private void settle() {
         endJob();
-        committed.put(
-                AnswerNumbers.of(user.produce(LANE, KafkaUser.batch(List.of("last=1"))), "offset"),
-                "last=1");
+        committed.put(AnswerNumbers.of(user.produce(LANE, KafkaUser.batch(List.of("last=1"))), "offset"), "last=1");
         user.put("state", 1, "max.compaction.lag.ms", "1000");
         int passes = 0;
         do {
@@ -209,11 +193,8 @@ class CompactionModelTest {
     private SortedMap<Long, String> check() {
         TopicPartition lane = log.decided().lane(0, LANE).orElseThrow();
         SortedMap<Long, String> all =
-                committed.subMap(
-                        lane.start(),
-                        Math.max(lane.start(), open.isEmpty() ? lane.end() : open.firstKey()));
-        SortedMap<Long, String> found =
-                user.consume(LANE, lane.start(), 1 + random.nextInt(3_000), true);
+                committed.subMap(lane.start(), Math.max(lane.start(), open.isEmpty() ? lane.end() : open.firstKey()));
+        SortedMap<Long, String> found = user.consume(LANE, lane.start(), 1 + random.nextInt(3_000), true);
         found.forEach((offset, message) -> assertEquals(all.get(offset), message));
         assertEquals(table(all), table(found));
         assertEquals(found, user.read(LANE, 1 + random.nextInt(200)));
@@ -227,40 +208,38 @@ class CompactionModelTest {
     private void checkIndex(TopicPartition lane) {
         Set<Long> named = new TreeSet<>();
         long[] bytes = {0};
-        log.ask(
-                (rows, now) -> {
-                    LaneIndex index = rows.indexes.from(lane, lane.start(), Integer.MAX_VALUE);
-                    return QueueLog.trace(
-                            events -> {
-                                index.walkAll(
-                                        node -> {
-                                            named.add(node.sequence());
-                                            return events.read(node);
-                                        },
-                                        lane.start(),
-                                        place -> {
-                                            bytes[0] += place.bytes();
-                                            named.add(place.sequence());
-                                            return true;
-                                        });
-                                return later -> Lookup.done();
-                            });
-                });
+        log.ask((rows, now) -> {
+            LaneIndex index = rows.indexes.from(lane, lane.start(), Integer.MAX_VALUE);
+            return QueueLog.trace(events -> {
+                index.walkAll(
+                        node -> {
+                            named.add(node.sequence());
+                            return events.read(node);
+                        },
+                        lane.start(),
+                        place -> {
+                            bytes[0] += place.bytes();
+                            named.add(place.sequence());
+                            return true;
+                        });
+                return later -> Lookup.done();
+            });
+        });
         assertEquals(lane.bytes(), bytes[0]);
         NeededEvents<Topics> needed = RetainedEvents.in(log.tables().cut());
         List<EventRange> ranges = new ArrayList<>();
         needed.forEachRange(ranges::add);
         for (long number : named) {
             assertTrue(needed.contains(log.event(log.log().get((int) number - 1)), number));
-            assertTrue(
-                    ranges.stream().anyMatch(one -> one.first() <= number && number <= one.last()));
+            assertTrue(ranges.stream().anyMatch(one -> one.first() <= number && number <= one.last()));
         }
     }
 
     private List<Event<Topics>> needed() {
         NeededEvents<Topics> needed = RetainedEvents.in(log.tables().cut());
         return log.log().stream()
-                .filter(entry -> needed.contains(log.event(entry), entry.moment().sequence()))
+                .filter(entry ->
+                        needed.contains(log.event(entry), entry.moment().sequence()))
                 .map(log::event)
                 .toList();
     }
@@ -269,11 +248,8 @@ class CompactionModelTest {
     private static Map<String, String> table(SortedMap<Long, String> messages) {
         Map<String, String> table = new TreeMap<>();
         messages.values()
-                .forEach(
-                        message ->
-                                table.compute(
-                                        message.split("=", 2)[0],
-                                        (key, old) -> message.contains("=") ? message : null));
+                .forEach(message ->
+                        table.compute(message.split("=", 2)[0], (key, old) -> message.contains("=") ? message : null));
         return table;
     }
 }

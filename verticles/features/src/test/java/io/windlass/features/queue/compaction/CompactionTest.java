@@ -66,9 +66,7 @@ class CompactionTest {
         send("=x", "a=1", "a=2");
         user.put("state", 1, "cleanup.policy", "compact");
         assertEquals(Map.of(0L, "=x", 2L, "a=2"), after(Duration.ofMinutes(1)));
-        assertRefused(
-                QueueRejection.KEY_MISSING,
-                user.produce(LANE, KafkaUser.batch(List.of("a=1", "=y"))));
+        assertRefused(QueueRejection.KEY_MISSING, user.produce(LANE, KafkaUser.batch(List.of("a=1", "=y"))));
         assertRefused(
                 QueueRejection.KEY_MISSING,
                 user.queue.call(
@@ -95,15 +93,13 @@ class CompactionTest {
     void aSendObeysTheSizeAndTheTimestampTypeOfItsTopic() {
         user.put("state", 1, "max.message.bytes", "100", "message.timestamp.type", "LogAppendTime");
         assertRefused(
-                QueueRejection.BATCH_TOO_LARGE,
-                user.produce(LANE, KafkaUser.batch(List.of("a=" + "x".repeat(40)))));
-        long time =
-                AnswerNumbers.of(
-                        user.produce(LANE, KafkaUser.batch(List.of("a=1"))), "append_time");
+                QueueRejection.BATCH_TOO_LARGE, user.produce(LANE, KafkaUser.batch(List.of("a=" + "x".repeat(40)))));
+        long time = AnswerNumbers.of(user.produce(LANE, KafkaUser.batch(List.of("a=1"))), "append_time");
         assertTrue(time > 1);
         assertEquals(
                 time,
-                Batches.messages(new Batch(Batches.joined(user.fetch(LANE, 0, 1, false).batches())))
+                Batches.messages(new Batch(
+                                Batches.joined(user.fetch(LANE, 0, 1, false).batches())))
                         .get(0)
                         .timeMillis());
     }

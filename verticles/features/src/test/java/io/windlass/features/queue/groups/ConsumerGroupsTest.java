@@ -102,10 +102,9 @@ class ConsumerGroupsTest {
             shop.poll("m1", "limit", 1_000L);
         }
         for (int first = 0; first < 6_000; first += 1_000) {
-            List<String> even =
-                    IntStream.range(first / 2, first / 2 + 500)
-                            .mapToObj(half -> "orders-0-" + 2 * half + "-1")
-                            .toList();
+            List<String> even = IntStream.range(first / 2, first / 2 + 500)
+                    .mapToObj(half -> "orders-0-" + 2 * half + "-1")
+                    .toList();
             shop.answer("ack", "receipts", even);
         }
         assertEquals(1, progress().committed());

@@ -42,14 +42,13 @@ class BoundedReadsTest {
     @Test
     void aStreamGetsALargeBatchInPieces() {
         shop.store("orders", Batches.gzipped(Batches.of(2_500, 0, 0), 2_500));
-        LiveTopic.Wanted all =
-                new LiveTopic.Wanted(new Topic.Id(0, "orders"), Optional.empty(), Optional.of("0"));
+        LiveTopic.Wanted all = new LiveTopic.Wanted(new Topic.Id(0, "orders"), Optional.empty(), Optional.of("0"));
         LiveTopic live = new LiveTopic(all, unpacker);
 
-        List<Integer> pieces = Stream.generate(() -> shop.news(live).size()).limit(4).toList();
+        List<Integer> pieces =
+                Stream.generate(() -> shop.news(live).size()).limit(4).toList();
 
-        assertEquals(
-                List.of(1_001, 1_000, 500, 0), pieces, "with the message that begins the stream");
+        assertEquals(List.of(1_001, 1_000, 500, 0), pieces, "with the message that begins the stream");
     }
 
     @Test

@@ -38,7 +38,8 @@ class LiveTopicTest {
     @Test
     void anOldOffsetIsToldFirstAndOtherPartitionsAreNotIfOneIsWanted() {
         send(1, "other");
-        assertEquals(3, shop.news(live(Optional.empty(), Optional.of("earliest"))).size());
+        assertEquals(
+                3, shop.news(live(Optional.empty(), Optional.of("earliest"))).size());
         List<String> one = shop.news(live(Optional.of(0), Optional.of("0")));
         assertEquals(2, one.size(), one::toString);
         assertTrue(one.get(1).contains("old"), one::toString);

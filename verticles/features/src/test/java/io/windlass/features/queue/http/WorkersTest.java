@@ -34,8 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members by HTTP that share the messages of one partition. */
 class WorkersTest {
-    private static final Pattern GIVEN =
-            Pattern.compile("\"value\":\"(\\w+)\".*?\"receipt\":\"([^\"]+)\"");
+    private static final Pattern GIVEN = Pattern.compile("\"value\":\"(\\w+)\".*?\"receipt\":\"([^\"]+)\"");
 
     private final Shop shop = new Shop();
 
@@ -71,9 +70,7 @@ class WorkersTest {
         Random random = new Random(seed);
         Map<Character, Deque<String>> waiting = new TreeMap<>();
         Map<String, String> held = new TreeMap<>();
-        for (int step = 0;
-                step < 200 || waiting.values().stream().anyMatch(one -> !one.isEmpty());
-                step++) {
+        for (int step = 0; step < 200 || waiting.values().stream().anyMatch(one -> !one.isEmpty()); step++) {
             assertTrue(step < 3_000, "the group stands still");
             int dice = random.nextInt(20);
             if (dice < 6 && step < 200) {
@@ -82,14 +79,10 @@ class WorkersTest {
                 send(key + "" + step);
             } else if (dice < 12) {
                 poll("m" + random.nextInt(3), "share", "keys", "limit", 1L + random.nextInt(3))
-                        .forEach(
-                                (value, receipt) -> {
-                                    assertEquals(waiting.get(value.charAt(0)).peek(), value);
-                                    assertEquals(
-                                            null,
-                                            held.put(value, receipt),
-                                            "two members have " + value);
-                                });
+                        .forEach((value, receipt) -> {
+                            assertEquals(waiting.get(value.charAt(0)).peek(), value);
+                            assertEquals(null, held.put(value, receipt), "two members have " + value);
+                        });
             } else if (dice == 19) {
                 shop.pass(Duration.ofSeconds(31));
                 held.clear();
@@ -112,12 +105,9 @@ class WorkersTest {
 
         assertEquals(
                 "DONE {\"counted\":1,\"expired\":0}",
-                shop.answer(
-                        "extend", "receipts", List.of(given.get("a1")), "visible_seconds", 60L));
+                shop.answer("extend", "receipts", List.of(given.get("a1")), "visible_seconds", 60L));
         shop.pass(Duration.ofSeconds(59));
-        assertEquals(
-                "DONE {\"counted\":0,\"expired\":1}",
-                shop.answer("extend", "receipts", List.of(given.get("a2"))));
+        assertEquals("DONE {\"counted\":0,\"expired\":1}", shop.answer("extend", "receipts", List.of(given.get("a2"))));
         assertEquals(Set.of("a2"), poll("m1").keySet());
         shop.pass(Duration.ofSeconds(1));
         assertEquals(Set.of("a1"), poll("m1").keySet());
@@ -145,12 +135,8 @@ class WorkersTest {
         send("b1");
         String fresh = poll("m1").get("b1");
 
-        assertEquals(
-                "DONE {\"counted\":0,\"expired\":2}",
-                shop.answer("ack", "receipts", List.of(old, "nonsense")));
-        assertEquals(
-                "DONE {\"counted\":1,\"expired\":0}",
-                shop.answer("ack", "receipts", List.of(fresh)));
+        assertEquals("DONE {\"counted\":0,\"expired\":2}", shop.answer("ack", "receipts", List.of(old, "nonsense")));
+        assertEquals("DONE {\"counted\":1,\"expired\":0}", shop.answer("ack", "receipts", List.of(fresh)));
     }
 
     @Test
@@ -158,12 +144,10 @@ class WorkersTest {
         String topic = "t".repeat(249);
         shop.put(topic);
         shop.send(topic, "value", "v");
-        String receipt =
-                given(shop.answer("poll", "member", "m1", "topics", List.of(topic))).get("v");
+        String receipt = given(shop.answer("poll", "member", "m1", "topics", List.of(topic)))
+                .get("v");
 
-        assertEquals(
-                "DONE {\"counted\":1,\"expired\":0}",
-                shop.answer("ack", "receipts", List.of(receipt)));
+        assertEquals("DONE {\"counted\":1,\"expired\":0}", shop.answer("ack", "receipts", List.of(receipt)));
     }
 
     @Test
@@ -177,21 +161,13 @@ class WorkersTest {
     void aJsonValueIsStoredAsItsText() {
         shop.send("orders", "value", Map.of("items", List.of(1L, "two")));
 
-        assertTrue(
-                shop.read("orders", 0).contains("\"value\":\"{\\\"items\\\":[1,\\\"two\\\"]}\""));
+        assertTrue(shop.read("orders", 0).contains("\"value\":\"{\\\"items\\\":[1,\\\"two\\\"]}\""));
     }
 
     @Test
     void groupsAreListedInPagesAndLeftAtOnce() {
         poll("m1");
-        shop.call(
-                "POST /v1/groups/{group}/poll",
-                "group",
-                "audit",
-                "member",
-                "m1",
-                "topics",
-                List.of("orders"));
+        shop.call("POST /v1/groups/{group}/poll", "group", "audit", "member", "m1", "topics", List.of("orders"));
 
         assertEquals("DONE {\"member\":\"m1\"}", shop.answer("leave", "member", "m1"));
         assertEquals("member-unknown {}", shop.answer("leave", "member", "m1"));
@@ -226,52 +202,32 @@ class WorkersTest {
                 IntStream.range(0, 6)
                         .mapToObj(i -> Map.of("partition", i % 3L, "key", "k", "value", "v" + i))
                         .toList());
-        Supplier<Map<String, String>> poll =
-                () ->
-                        given(
-                                JsonText.of(
-                                        logs.call(
-                                                "POST /v1/groups/{group}/poll",
-                                                "group",
-                                                "g",
-                                                "member",
-                                                "m",
-                                                "topics",
-                                                List.of("orders"),
-                                                "share",
-                                                "keys")));
-
-        Map<String, String> first = poll.get();
-        logs.call(
-                "POST /v1/groups/{group}/ack",
+        Supplier<Map<String, String>> poll = () -> given(JsonText.of(logs.call(
+                "POST /v1/groups/{group}/poll",
                 "group",
                 "g",
-                "receipts",
-                List.copyOf(first.values()));
+                "member",
+                "m",
+                "topics",
+                List.of("orders"),
+                "share",
+                "keys")));
+
+        Map<String, String> first = poll.get();
+        logs.call("POST /v1/groups/{group}/ack", "group", "g", "receipts", List.copyOf(first.values()));
 
         assertEquals(Set.of("v0", "v1", "v2"), first.keySet());
         assertEquals(Set.of("v3", "v4", "v5"), poll.get().keySet());
-        assertEquals(
-                1, JsonText.of(logs.call("GET /v1/groups")).split("member_count", -1).length - 1);
+        assertEquals(1, JsonText.of(logs.call("GET /v1/groups")).split("member_count", -1).length - 1);
     }
 
     private String inFormat2(Sharing share) {
         var read = (Read.Good<Request>) ReadRequest.read(0, SpreadTopics.NONE, List.of(), Map.of());
         Request client = ((ReadRequest) read.value()).inFormat(2);
         PollRequest request =
-                new PollRequest(
-                        new Group.Id(0, "shipping"),
-                        "m1",
-                        List.of("orders"),
-                        9,
-                        0,
-                        30,
-                        false,
-                        share);
-        return JsonText.of(
-                Plans.run(
-                        Poll.plan(request, new LogSource(Unpacker.NONE), SpreadTopics.NONE, client),
-                        List.of(shop.live())));
+                new PollRequest(new Group.Id(0, "shipping"), "m1", List.of("orders"), 9, 0, 30, false, share);
+        return JsonText.of(Plans.run(
+                Poll.plan(request, new LogSource(Unpacker.NONE), SpreadTopics.NONE, client), List.of(shop.live())));
     }
 
     /** The first letter of a value is its key. */
@@ -288,8 +244,6 @@ class WorkersTest {
     /** The receipts in an answer, by the values of their messages. */
     private static Map<String, String> given(String answer) {
         assertTrue(answer.startsWith("DONE"), answer);
-        return GIVEN.matcher(answer)
-                .results()
-                .collect(Collectors.toMap(one -> one.group(1), one -> one.group(2)));
+        return GIVEN.matcher(answer).results().collect(Collectors.toMap(one -> one.group(1), one -> one.group(2)));
     }
 }

@@ -33,7 +33,9 @@ class FetchSharesTest {
         assertEquals(
                 List.of(3, 3, 0),
                 found.stream()
-                        .map(one -> one.batches().stream().mapToInt(ByteBuffer::remaining).sum())
+                        .map(one -> one.batches().stream()
+                                .mapToInt(ByteBuffer::remaining)
+                                .sum())
                         .map(bytes -> bytes / batch.size())
                         .toList());
     }

@@ -39,8 +39,7 @@ class KafkaGroupsTest {
     private static final int PATIENCE_MILLIS = 10_000;
 
     private final KafkaBroker broker = new KafkaBroker(Unpacker.NONE, new NoTables());
-    private final CalledFeature<Topics> queue =
-            new CalledFeature<>(new QueueFeature(Unpacker.NONE));
+    private final CalledFeature<Topics> queue = new CalledFeature<>(new QueueFeature(Unpacker.NONE));
     private final LiveRun<Topics> run = queue.live();
 
     @Test
@@ -95,13 +94,8 @@ class KafkaGroupsTest {
     void aBatchThatIsTooLargeIsToldApartFromABrokenOne() {
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
         assertTrue(
-                broker.append(0, lane, ByteBuffer.allocate(2 << 20))
-                        .toString()
-                        .contains("command-too-large"));
-        assertTrue(
-                broker.append(0, lane, ByteBuffer.allocate(80))
-                        .toString()
-                        .contains("unsound-batch"));
+                broker.append(0, lane, ByteBuffer.allocate(2 << 20)).toString().contains("command-too-large"));
+        assertTrue(broker.append(0, lane, ByteBuffer.allocate(80)).toString().contains("unsound-batch"));
     }
 
     @Test
@@ -109,10 +103,7 @@ class KafkaGroupsTest {
         String old = ReaderGroups.staticId("pod", new UUID(0, 1).toString());
         String fresh = ReaderGroups.staticId("pod", new UUID(0, 2).toString());
         join(old, true);
-        submit(
-                broker.assign(
-                        new MemberId(GROUP, old, 1),
-                        List.of(new MemberState(old, "", BYTES, BYTES))));
+        submit(broker.assign(new MemberId(GROUP, old, 1), List.of(new MemberState(old, "", BYTES, BYTES))));
 
         join(fresh, true);
 
@@ -146,19 +137,12 @@ class KafkaGroupsTest {
     @CsvSource({"-1,0", "-2,1", "-7,1"})
     void aNegativeOffsetComesBackAsItWasAndHttpTakesItAsLatestOrEarliest(long offset, int lag) {
         queue.call("PUT /v1/topics/{topic}", "topic", "orders");
-        queue.call(
-                "POST /v1/topics/{topic}/messages",
-                "topic",
-                "orders",
-                "messages",
-                List.of(Map.of()));
+        queue.call("POST /v1/topics/{topic}/messages", "topic", "orders", "messages", List.of(Map.of()));
 
         commit("", -1, offset);
 
         assertEquals(offset, committed());
-        assertTrue(
-                queue.call("GET /v1/groups/{group}", "group", "shipping")
-                        .contains("\"lag\":" + lag));
+        assertTrue(queue.call("GET /v1/groups/{group}", "group", "shipping").contains("\"lag\":" + lag));
     }
 
     @Test
@@ -196,23 +180,19 @@ class KafkaGroupsTest {
     }
 
     private void join(String member, boolean isNew) {
-        submit(
-                broker.join(
-                        new Joining(
-                                new MemberId(GROUP, member, -1),
-                                isNew,
-                                "client",
-                                PATIENCE_MILLIS,
-                                PATIENCE_MILLIS,
-                                "consumer",
-                                List.of(new Protocol("range", BYTES)))));
+        submit(broker.join(new Joining(
+                new MemberId(GROUP, member, -1),
+                isNew,
+                "client",
+                PATIENCE_MILLIS,
+                PATIENCE_MILLIS,
+                "consumer",
+                List.of(new Protocol("range", BYTES)))));
     }
 
     private Answer assign(String member, int generation) {
         List<MemberState> shares =
-                List.of(
-                        new MemberState("a", "", BYTES, BYTES),
-                        new MemberState("b", "", BYTES, BYTES));
+                List.of(new MemberState("a", "", BYTES, BYTES), new MemberState("b", "", BYTES, BYTES));
         return submit(broker.assign(new MemberId(GROUP, member, generation), shares));
     }
 
@@ -223,13 +203,14 @@ class KafkaGroupsTest {
     }
 
     private Answer joinedAnswer(String member) {
-        return run.ask(broker.joined(new MemberId(GROUP, member, -1), 0, state -> {}).question());
+        return run.ask(
+                broker.joined(new MemberId(GROUP, member, -1), 0, state -> {}).question());
     }
 
     private int joined(String member) {
         List<GroupState> told = new ArrayList<>();
-        Answer answer =
-                run.ask(broker.joined(new MemberId(GROUP, member, -1), 0, told::add).question());
+        Answer answer = run.ask(
+                broker.joined(new MemberId(GROUP, member, -1), 0, told::add).question());
         assertInstanceOf(Answer.Accepted.class, answer);
         return told.get(0).generation();
     }

@@ -99,13 +99,17 @@ class AtomicSendModelTest {
     @Test
     void aSourceThatWasRestoredToAnEarlierTimeUsesNoNumberTwice() {
         Send send = send(1, "old=1");
-        int number =
-                user.queue.partitions().get(1).decided().topics.find(ID).orElseThrow().number();
-        user.queue.submit(
-                new Verb.Intent<>(
-                        AtomicSend.route(ID, 1, home()),
-                        new OutboxCommand.DeliverParcel(
-                                new SendOutbox.Serial(0, 50), 49, number, send)));
+        int number = user.queue
+                .partitions()
+                .get(1)
+                .decided()
+                .topics
+                .find(ID)
+                .orElseThrow()
+                .number();
+        user.queue.submit(new Verb.Intent<>(
+                AtomicSend.route(ID, 1, home()),
+                new OutboxCommand.DeliverParcel(new SendOutbox.Serial(0, 50), 49, number, send)));
 
         send(0, List.of("a=1", "b=1"), 99, 99);
 
@@ -130,12 +134,11 @@ class AtomicSendModelTest {
             } else if (i != failing) {
                 accepted.addAll(messages);
             }
-            step =
-                    execute.then()
-                            .apply(
-                                    i == failing
-                                            ? new Unavailable(Unavailable.Reason.NO_LEADER, "")
-                                            : user.queue.submit(execute.intent()));
+            step = execute.then()
+                    .apply(
+                            i == failing
+                                    ? new Unavailable(Unavailable.Reason.NO_LEADER, "")
+                                    : user.queue.submit(execute.intent()));
         }
         if (step instanceof Plan.Done<Topics> done) {
             if (done.answer() instanceof Unavailable failed) {
@@ -149,8 +152,7 @@ class AtomicSendModelTest {
     private static Send send(int log, String message) {
         int partition = Math.floorMod(log - home(), LOGS);
         Batch batch = KafkaUser.batch(List.of(message));
-        return new Send(
-                ID, List.of(new Send.Part(partition, Optional.empty(), 0, List.of(0), batch)));
+        return new Send(ID, List.of(new Send.Part(partition, Optional.empty(), 0, List.of(0), batch)));
     }
 
     private static int home() {
@@ -162,9 +164,8 @@ class AtomicSendModelTest {
         user.pass(Duration.ofSeconds(5));
         List<Errand<Topics>> errands = new ArrayList<>();
         for (LiveRun<Topics> log : user.queue.partitions()) {
-            log.ask(
-                    (rows, now) ->
-                            Lookup.done(errands::addAll, user.queue.feature().errands(rows)));
+            log.ask((rows, now) ->
+                    Lookup.done(errands::addAll, user.queue.feature().errands(rows)));
         }
         for (Errand<Topics> errand : errands) {
             Verb.Intent<Topics> intent = new Verb.Intent<>(errand.to(), errand.command());
@@ -183,7 +184,10 @@ class AtomicSendModelTest {
     }
 
     private static List<String> keys(List<String> messages) {
-        return messages.stream().map(one -> one.substring(0, one.indexOf('='))).sorted().toList();
+        return messages.stream()
+                .map(one -> one.substring(0, one.indexOf('=')))
+                .sorted()
+                .toList();
     }
 
     private long outboxRows() {

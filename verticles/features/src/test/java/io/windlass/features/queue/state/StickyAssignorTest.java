@@ -46,20 +46,15 @@ class StickyAssignorTest {
      * The number of moves needed at most: the partitions of departed members, and the newcomers'
      * share.
      */
-    private static long needed(
-            Map<String, Assignment> before,
-            Map<String, List<String>> members,
-            int count,
-            int most) {
-        long orphans =
-                before.entrySet().stream()
-                        .filter(one -> !members.containsKey(one.getKey()))
-                        .mapToLong(one -> size(one.getValue()))
-                        .sum();
-        long newcomers = members.keySet().stream().filter(one -> !before.containsKey(one)).count();
-        return before.isEmpty()
-                ? 0
-                : Math.min(count, orphans + (newcomers + 1) * most + members.size());
+    private static long needed(Map<String, Assignment> before, Map<String, List<String>> members, int count, int most) {
+        long orphans = before.entrySet().stream()
+                .filter(one -> !members.containsKey(one.getKey()))
+                .mapToLong(one -> size(one.getValue()))
+                .sum();
+        long newcomers = members.keySet().stream()
+                .filter(one -> !before.containsKey(one))
+                .count();
+        return before.isEmpty() ? 0 : Math.min(count, orphans + (newcomers + 1) * most + members.size());
     }
 
     private static int size(Assignment lanes) {
@@ -69,16 +64,13 @@ class StickyAssignorTest {
     private static Map<Integer, String> owners(Map<String, Assignment> shares) {
         Map<Integer, String> owners = new TreeMap<>();
         List<Integer> all = new ArrayList<>();
-        shares.forEach(
-                (member, lanes) ->
-                        Assignment.assigned(lanes.assignment())
-                                .byTopic()
-                                .getOrDefault(TOPIC, List.of())
-                                .forEach(
-                                        partition -> {
-                                            all.add(partition);
-                                            owners.put(partition, member);
-                                        }));
+        shares.forEach((member, lanes) -> Assignment.assigned(lanes.assignment())
+                .byTopic()
+                .getOrDefault(TOPIC, List.of())
+                .forEach(partition -> {
+                    all.add(partition);
+                    owners.put(partition, member);
+                }));
         assertEquals(
                 all.size(),
                 owners.size(),

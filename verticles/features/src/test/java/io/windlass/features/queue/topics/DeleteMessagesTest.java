@@ -48,14 +48,12 @@ class DeleteMessagesTest {
             shop.tick(random.nextInt(2));
 
             assertEquals(start, lane().start());
-            assertTrue(
-                    lane().bytes()
-                            <= sizes.tailMap(start, false).values().stream()
-                                    .mapToLong(size -> size)
-                                    .sum());
+            assertTrue(lane().bytes()
+                    <= sizes.tailMap(start, false).values().stream()
+                            .mapToLong(size -> size)
+                            .sum());
             if (start < end) {
-                assertTrue(
-                        shop.read("orders", 0, "limit", "1").contains("\"offset\":" + start + ","));
+                assertTrue(shop.read("orders", 0, "limit", "1").contains("\"offset\":" + start + ","));
                 assertTrue(shop.needed() <= sequences.get(sizes.higherKey(start)));
             }
         }
@@ -88,14 +86,11 @@ class DeleteMessagesTest {
                 "DONE {\"partitions\":[{\"partition\":0,\"start_offset\":1},"
                         + "{\"partition\":1,\"start_offset\":0}]}",
                 purge());
-        shop.send(
-                "orders", "partition", 1L, "value", "after", "deliver_at", "2027-01-15T09:00:00Z");
+        shop.send("orders", "partition", 1L, "value", "after", "deliver_at", "2027-01-15T09:00:00Z");
         shop.pass(Duration.ofHours(2));
 
         String polled = shop.poll("m1");
-        assertTrue(
-                polled.contains("after") && !polled.contains("late") && !polled.contains("polled"),
-                polled);
+        assertTrue(polled.contains("after") && !polled.contains("late") && !polled.contains("polled"), polled);
     }
 
     @Test

@@ -45,15 +45,8 @@ class StoredIndexTest {
             shop.sendAll(
                     "orders",
                     IntStream.range(page * PAGE, (page + 1) * PAGE)
-                            .mapToObj(
-                                    i ->
-                                            Map.<String, Object>of(
-                                                    "message_id",
-                                                    "m" + i,
-                                                    "value",
-                                                    "v" + i,
-                                                    "deliver_at",
-                                                    time))
+                            .mapToObj(i ->
+                                    Map.<String, Object>of("message_id", "m" + i, "value", "v" + i, "deliver_at", time))
                             .toList());
         }
         shop.tick(2);
@@ -67,9 +60,8 @@ class StoredIndexTest {
         assertTrue(shop.read("orders", 0, "limit", "1").contains("late"));
         assertTrue(shop.read("orders", 0, "offset", "1500", "limit", "1").contains("\"v1499\""));
         assertTrue(shop.read("orders", 0, "offset", "2001", "limit", "1000").contains("\"v2999\""));
-        assertTrue(
-                shop.read("orders", 0, "time", "2027-01-15T08:00:00.400Z", "limit", "1")
-                        .contains("\"v1000\""));
+        assertTrue(shop.read("orders", 0, "time", "2027-01-15T08:00:00.400Z", "limit", "1")
+                .contains("\"v1000\""));
         shop.seek("700");
         assertTrue(shop.poll("m1", "limit", 600L).contains("orders-0-1299-1"));
     }
@@ -77,16 +69,11 @@ class StoredIndexTest {
     @Test
     void aKafkaConsumerFetchesAllOfThemInOrder() {
         List<Broker.Found> found = new ArrayList<>();
-        Broker.Wanted wanted =
-                new Broker.Wanted(new Broker.NamedPartition("orders", 0), 5, 1 << 20);
+        Broker.Wanted wanted = new Broker.Wanted(new Broker.NamedPartition("orders", 0), 5, 1 << 20);
 
         Plans.run(
                 new KafkaBroker(Unpacker.NONE, new NoTables())
-                        .fetch(
-                                0,
-                                List.of(wanted),
-                                new Broker.FetchLimits(1, 1 << 20, 0, false),
-                                found::addAll),
+                        .fetch(0, List.of(wanted), new Broker.FetchLimits(1, 1 << 20, 0, false), found::addAll),
                 List.of(shop.live()));
 
         ByteBuffer batches = Batches.joined(found.get(0).batches());
@@ -105,8 +92,7 @@ class StoredIndexTest {
         shop.tick(2);
 
         assertTrue(lane().bytes() <= 50_000 && lane().bytes() > 49_900, lane()::toString);
-        assertTrue(
-                shop.read("orders", 0, "limit", "1").contains("\"v" + (lane().start() - 1) + "\""));
+        assertTrue(shop.read("orders", 0, "limit", "1").contains("\"v" + (lane().start() - 1) + "\""));
         assertEquals(4, Collections.frequency(before, "Sent"));
         assertTrue(Collections.frequency(needed(), "Sent") <= 2);
         assertTrue(needed().size() < before.size() / 2);
@@ -157,12 +143,7 @@ class StoredIndexTest {
             long sequence = entry.moment().sequence();
             Event<Topics> event = shop.live().event(entry);
             if (needed.contains(event, sequence)) {
-                assertTrue(
-                        ranges.stream()
-                                .anyMatch(
-                                        range ->
-                                                range.first() <= sequence
-                                                        && sequence <= range.last()));
+                assertTrue(ranges.stream().anyMatch(range -> range.first() <= sequence && sequence <= range.last()));
                 types.add(event.getClass().getSimpleName());
             }
         }

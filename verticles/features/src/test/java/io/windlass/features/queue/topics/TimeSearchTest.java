@@ -48,7 +48,9 @@ class TimeSearchTest {
                 shop.tick(1);
             }
             long base = arrivalMillis() + lead;
-            send(random.longs(1 + random.nextInt(3), base - 500, base + 500).boxed().toList());
+            send(random.longs(1 + random.nextInt(3), base - 500, base + 500)
+                    .boxed()
+                    .toList());
         }
         shop.tick(2);
 
@@ -85,12 +87,8 @@ class TimeSearchTest {
     @Test
     void aTopicOfFormat2IsSearchedWithoutNewRows() {
         shop.live()
-                .submit(
-                        new PutTopic(
-                                new Topic.Id(0, "orders"),
-                                Optional.empty(),
-                                Topic.Retention.USUAL,
-                                Optional.empty()));
+                .submit(new PutTopic(
+                        new Topic.Id(0, "orders"), Optional.empty(), Topic.Retention.USUAL, Optional.empty()));
         shop.live().commitAll();
         long later = arrivalMillis() + DAY;
         send(List.of(5L, later));
@@ -113,16 +111,9 @@ class TimeSearchTest {
     }
 
     private static Batch batch(List<Long> timestamps) {
-        return BatchWriter.write(
-                timestamps.stream()
-                        .map(
-                                time ->
-                                        new KeyedValue(
-                                                time,
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                List.of()))
-                        .toList());
+        return BatchWriter.write(timestamps.stream()
+                .map(time -> new KeyedValue(time, Optional.empty(), Optional.empty(), List.of()))
+                .toList());
     }
 
     private void send(List<Long> timestamps) {
@@ -147,10 +138,7 @@ class TimeSearchTest {
     private List<Long> find(long time) {
         List<Broker.TimedOffset> found = new ArrayList<>();
         Plans.run(
-                broker.offsets(
-                        0,
-                        List.of(new Broker.TimedOffset(LANE, time, 0, Optional.empty())),
-                        found::addAll),
+                broker.offsets(0, List.of(new Broker.TimedOffset(LANE, time, 0, Optional.empty())), found::addAll),
                 List.of(shop.live()));
         return List.of(found.get(0).offset(), found.get(0).timeMillis());
     }

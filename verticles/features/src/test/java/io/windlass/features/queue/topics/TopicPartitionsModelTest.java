@@ -39,10 +39,8 @@ class TopicPartitionsModelTest {
     void everyKeptOffsetLeadsToItsBatch(long seed) {
         Random random = new Random(seed);
         long bytesMax = random.nextBoolean() ? 20_000 << random.nextInt(8) : Long.MAX_VALUE;
-        Topic.Retention retention =
-                new Topic.Retention(
-                        1 + random.nextInt(48),
-                        bytesMax == Long.MAX_VALUE ? Optional.empty() : Optional.of(bytesMax));
+        Topic.Retention retention = new Topic.Retention(
+                1 + random.nextInt(48), bytesMax == Long.MAX_VALUE ? Optional.empty() : Optional.of(bytesMax));
         Topic topic = new Topic(new Topic.Id(0, "t"), 1, new Topic.Terms(1, retention, 5));
         topics.put(topic);
         long pause = (HOUR / 8) >> random.nextInt(6);
@@ -56,9 +54,7 @@ class TopicPartitionsModelTest {
                 run(new StoreIndex(LANE));
             }
             int count = 1 + random.nextInt(3);
-            BatchLocation place =
-                    new BatchLocation(
-                            end, ++sequence, random.nextInt(9), 1 + random.nextInt(900), now);
+            BatchLocation place = new BatchLocation(end, ++sequence, random.nextInt(9), 1 + random.nextInt(900), now);
             topics.append(topics.lane(topic, 0), place, count);
             kept.put(end, place);
             end += count;
@@ -93,8 +89,7 @@ class TopicPartitionsModelTest {
     }
 
     private boolean isOver(BatchLocation oldest, long bytes, Topic.Retention retention) {
-        return oldest.timeNanos() + retention.nanos() <= now
-                || (bytes > retention.bytes() && bytes > oldest.bytes());
+        return oldest.timeNanos() + retention.nanos() <= now || (bytes > retention.bytes() && bytes > oldest.bytes());
     }
 
     private void assertReads(Topic topic, Random random, long end) {
@@ -103,9 +98,7 @@ class TopicPartitionsModelTest {
         assertEquals(end, lane.end());
         long offset = lane.start() + (long) (random.nextDouble() * (end - lane.start()));
         List<BatchLocation> walked = new ArrayList<>();
-        topics.indexes
-                .from(lane, offset, 300)
-                .walk(nodes, offset, place -> walked.add(place) && walked.size() < 300);
+        topics.indexes.from(lane, offset, 300).walk(nodes, offset, place -> walked.add(place) && walked.size() < 300);
         assertEquals(
                 kept.tailMap(kept.floorKey(offset)).values().stream().limit(300).toList(), walked);
         assertTrue(lane.fullPages() < 4 * IndexNode.PAGES, "the index stays in memory");

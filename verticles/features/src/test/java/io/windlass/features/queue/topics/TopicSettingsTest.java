@@ -45,20 +45,11 @@ class TopicSettingsTest {
     @Test
     void aChangeKeepsTheSettingsThatItDoesNotName() {
         change(Mode.CREATE, set("retention.ms", 5 * HOUR), set("cleanup.policy", "compact"));
-        change(
-                Mode.ALTER,
-                set("retention.bytes", 7),
-                new Edit("cleanup.policy", Operation.APPEND, "delete"));
+        change(Mode.ALTER, set("retention.bytes", 7), new Edit("cleanup.policy", Operation.APPEND, "delete"));
         shop.put("orders", "max_deliveries", 2L);
 
         assertEquals(
-                Map.of(
-                        "retention.ms",
-                        "18000000",
-                        "retention.bytes",
-                        "7",
-                        "cleanup.policy",
-                        "compact,delete"),
+                Map.of("retention.ms", "18000000", "retention.bytes", "7", "cleanup.policy", "compact,delete"),
                 config());
     }
 
@@ -72,9 +63,7 @@ class TopicSettingsTest {
         assertTrue(
                 shop.put("orders", "retention_hours", hours, "config", config).startsWith("DONE"));
         assertEquals(config, config());
-        assertTrue(
-                shop.put("orders", "retention_hours", 2L, "config", config)
-                        .contains("invalid-config"));
+        assertTrue(shop.put("orders", "retention_hours", 2L, "config", config).contains("invalid-config"));
     }
 
     @Test
@@ -84,9 +73,7 @@ class TopicSettingsTest {
         change(Mode.REPLACE, set("segment.bytes", 100));
 
         assertEquals(Map.of("segment.bytes", "100"), config());
-        assertTrue(
-                shop.put("orders").matches(".*partitions.:3,.*max_deliveries.:2.*"),
-                shop.put("orders"));
+        assertTrue(shop.put("orders").matches(".*partitions.:3,.*max_deliveries.:2.*"), shop.put("orders"));
     }
 
     @Test
@@ -124,7 +111,10 @@ class TopicSettingsTest {
 
         assertEquals(
                 start,
-                shop.state().lane(0, new Broker.NamedPartition("orders", 0)).orElseThrow().start());
+                shop.state()
+                        .lane(0, new Broker.NamedPartition("orders", 0))
+                        .orElseThrow()
+                        .start());
     }
 
     @ParameterizedTest
@@ -144,18 +134,15 @@ class TopicSettingsTest {
     void aSettingThatWouldNotBeObeyedIsRefusedByName(String name, String value) {
         Answer answer = change(Mode.CREATE, set("min.compaction.lag.ms", 5), set(name, value));
 
-        assertTrue(
-                assertInstanceOf(Malformed.class, answer).detail().contains(name),
-                answer.toString());
+        assertTrue(assertInstanceOf(Malformed.class, answer).detail().contains(name), answer.toString());
         assertEquals(List.of(), topics());
     }
 
     @Test
     void everySettingTakesItsOwnDefault() {
-        Edit[] all =
-                broker.settings().stream()
-                        .map(one -> set(one.name(), one.usual()))
-                        .toArray(Edit[]::new);
+        Edit[] all = broker.settings().stream()
+                .map(one -> set(one.name(), one.usual()))
+                .toArray(Edit[]::new);
 
         assertInstanceOf(Answer.Accepted.class, change(Mode.CREATE, all));
     }
@@ -180,14 +167,9 @@ class TopicSettingsTest {
 
     @Test
     void duringAnUpgradeTopicsWorkAsReleasedAndNewSettingsAreRefused() {
-        assertEquals(
-                FormatFeature.TOO_NEW, inFormat2(Mode.CREATE, set("cleanup.policy", "compact")));
+        assertEquals(FormatFeature.TOO_NEW, inFormat2(Mode.CREATE, set("cleanup.policy", "compact")));
 
-        inFormat2(
-                Mode.CREATE,
-                set("retention.ms", 1_000),
-                set("segment.bytes", 100),
-                set("cleanup.policy", "delete"));
+        inFormat2(Mode.CREATE, set("retention.ms", 1_000), set("segment.bytes", 100), set("cleanup.policy", "delete"));
         inFormat2(Mode.ALTER, set("retention.bytes", 7));
 
         assertEquals(Map.of("retention.ms", "3600000", "retention.bytes", "7"), config());
@@ -199,12 +181,7 @@ class TopicSettingsTest {
                 CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3).withSpreadPlans();
         logs.call("PUT /v1/topics/{topic}", "topic", "orders", "partitions", 3L);
 
-        logs.call(
-                "PUT /v1/topics/{topic}",
-                "topic",
-                "orders",
-                "config",
-                Map.of("max.message.bytes", 99L));
+        logs.call("PUT /v1/topics/{topic}", "topic", "orders", "config", Map.of("max.message.bytes", 99L));
 
         for (LiveRun<Topics> log : logs.partitions()) {
             assertEquals(
@@ -222,10 +199,7 @@ class TopicSettingsTest {
     }
 
     private Plan<Topics> plan(Mode mode, Edit... edits) {
-        return broker.change(
-                0,
-                new TopicCatalog.Change("orders", mode, Optional.empty(), List.of(edits)),
-                false);
+        return broker.change(0, new TopicCatalog.Change("orders", mode, Optional.empty(), List.of(edits)), false);
     }
 
     private Answer change(Mode mode, Edit... edits) {
@@ -233,15 +207,11 @@ class TopicSettingsTest {
     }
 
     private Answer inFormat2(Mode mode, Edit... edits) {
-        CalledGroup<Topics> log =
-                new CalledGroup<>(new QueueFeature(Unpacker.NONE), List.of(shop.live()));
+        CalledGroup<Topics> log = new CalledGroup<>(new QueueFeature(Unpacker.NONE), List.of(shop.live()));
         return Plans.run(
                 plan(mode, edits).begin(1),
                 log,
-                intent ->
-                        intent.command() instanceof PutTopic
-                                ? log.submit(intent)
-                                : FormatFeature.TOO_NEW);
+                intent -> intent.command() instanceof PutTopic ? log.submit(intent) : FormatFeature.TOO_NEW);
     }
 
     private List<TopicCatalog.TopicState> topics() {

@@ -20,8 +20,7 @@ class TopicsTest {
     void messagesOfOneKeyAreReadInTheirOrder() {
         shop.put("orders", "partitions", 4L);
         String first = shop.send("orders", "key", "k1", "value", "one");
-        assertEquals(
-                first.replace("\"offset\":0", "\"offset\":1"), shop.send("orders", "key", "k1"));
+        assertEquals(first.replace("\"offset\":0", "\"offset\":1"), shop.send("orders", "key", "k1"));
         int partition = Integer.parseInt(first.replaceAll(".*partition\\D*(\\d+).*", "$1"));
         String all = shop.read("orders", partition);
         assertTrue(all.indexOf("one") > 0 && all.indexOf("one") < all.indexOf("null"), all);
@@ -35,8 +34,7 @@ class TopicsTest {
         shop.send("orders", "value", "other");
         String first = shop.send("orders", "value", "paid", "message_id", "m-1");
         assertEquals(first, shop.send("orders", "value", "paid", "message_id", "m-1"));
-        List<Map<String, Object>> both =
-                List.of(Map.of("message_id", "m-2"), Map.of("message_id", "m-2"));
+        List<Map<String, Object>> both = List.of(Map.of("message_id", "m-2"), Map.of("message_id", "m-2"));
         shop.sendAll("orders", both);
         assertHas(shop.read("orders", 0), "end_offset", 3);
         shop.pass(Duration.ofDays(15));

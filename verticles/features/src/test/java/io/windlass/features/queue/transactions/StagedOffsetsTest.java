@@ -43,8 +43,7 @@ class StagedOffsetsTest {
     void aCommitAfterTheStagingOutlastsTheTransaction() {
         Transactor open = stage("t", 3);
         Map<String, Object> offset = Map.of("topic", "orders", "partition", 0L, "offset", "2");
-        user.queue.call(
-                "POST /v1/groups/{group}/offsets", "group", "g", "offsets", List.of(offset));
+        user.queue.call("POST /v1/groups/{group}/offsets", "group", "g", "offsets", List.of(offset));
 
         end(open, true);
         assertEquals(Set.of(2L, 3L), polled());
@@ -67,11 +66,10 @@ class StagedOffsetsTest {
         Transactor session = user.init(name, 60_000);
         assertInstanceOf(
                 Answer.Accepted.class,
-                user.queue.run(
-                        coordinator.stage(
-                                session,
-                                new ReaderGroups.MemberId(new ReaderGroups.GroupId(0, "g"), "", -1),
-                                List.of(new ReaderGroups.Committed(LANE, offset, "")))));
+                user.queue.run(coordinator.stage(
+                        session,
+                        new ReaderGroups.MemberId(new ReaderGroups.GroupId(0, "g"), "", -1),
+                        List.of(new ReaderGroups.Committed(LANE, offset, "")))));
         return session;
     }
 

@@ -85,9 +85,7 @@ class TransactionsModelTest {
                 assertRefused(
                         QueueRejection.PRODUCER_FENCED,
                         user.produce(lane(partition), batch(zombie, partition, "zombie=1")));
-                assertRefused(
-                        QueueRejection.PRODUCER_FENCED,
-                        user.queue.run(coordinator.end(zombie, true)));
+                assertRefused(QueueRejection.PRODUCER_FENCED, user.queue.run(coordinator.end(zombie, true)));
             }
             sequences = new int[LANES];
             written.clear();
@@ -96,20 +94,14 @@ class TransactionsModelTest {
 
         private Batch batch(Transactor as, int partition, String message) {
             return Batches.transactional(
-                    KafkaUser.batch(List.of(message)),
-                    as.producer(),
-                    as.epoch(),
-                    sequences[partition]);
+                    KafkaUser.batch(List.of(message)), as.producer(), as.epoch(), sequences[partition]);
         }
 
         void send() {
             int partition = random.nextInt(LANES);
             repeat(() -> coordinator.extend(session, List.of(lane(partition)), none -> {}));
             String message = name + "=" + random.nextInt();
-            long offset =
-                    AnswerNumbers.of(
-                            user.produce(lane(partition), batch(session, partition, message)),
-                            "offset");
+            long offset = AnswerNumbers.of(user.produce(lane(partition), batch(session, partition, message)), "offset");
             assertTrue(offset >= 0);
             sequences[partition]++;
             written.computeIfAbsent(partition, none -> new TreeMap<>()).put(offset, message);
@@ -118,14 +110,10 @@ class TransactionsModelTest {
         void stage() {
             int partition = random.nextInt(LANES);
             long offset = random.nextInt(1_000);
-            repeat(
-                    () ->
-                            coordinator.stage(
-                                    session,
-                                    new ReaderGroups.MemberId(group(), "", -1),
-                                    List.of(
-                                            new ReaderGroups.Committed(
-                                                    lane(partition), offset, ""))));
+            repeat(() -> coordinator.stage(
+                    session,
+                    new ReaderGroups.MemberId(group(), "", -1),
+                    List.of(new ReaderGroups.Committed(lane(partition), offset, ""))));
             staged.put(partition, offset);
         }
 
@@ -136,7 +124,8 @@ class TransactionsModelTest {
             }
             run(coordinator.end(session, isCommit), 1 + random.nextInt(6));
             if (isCommit) {
-                written.forEach((partition, messages) -> committed.get(partition).putAll(messages));
+                written.forEach(
+                        (partition, messages) -> committed.get(partition).putAll(messages));
                 offsets.putAll(staged);
             }
             Set<Integer> lanes = Set.copyOf(written.keySet());
@@ -148,15 +137,10 @@ class TransactionsModelTest {
                 return;
             }
             carry();
-            lanes.forEach(
-                    partition ->
-                            assertRefused(
-                                    QueueRejection.TRANSACTION_NOT_OPEN,
-                                    user.produce(
-                                            lane(partition), batch(session, partition, "late=1"))));
-            assertRefused(
+            lanes.forEach(partition -> assertRefused(
                     QueueRejection.TRANSACTION_NOT_OPEN,
-                    user.queue.run(coordinator.end(session, !isCommit)));
+                    user.produce(lane(partition), batch(session, partition, "late=1"))));
+            assertRefused(QueueRejection.TRANSACTION_NOT_OPEN, user.queue.run(coordinator.end(session, !isCommit)));
         }
 
         private ReaderGroups.GroupId group() {
@@ -165,23 +149,14 @@ class TransactionsModelTest {
 
         void checkOffsets() {
             Map<Integer, Long> found = new TreeMap<>();
-            user.queue.run(
-                    user.broker.committed(
-                            group(),
-                            List.of(),
-                            all ->
-                                    all.forEach(
-                                            one ->
-                                                    found.put(
-                                                            one.lane().partition(),
-                                                            one.offset()))));
+            user.queue.run(user.broker.committed(
+                    group(),
+                    List.of(),
+                    all -> all.forEach(one -> found.put(one.lane().partition(), one.offset()))));
             assertEquals(offsets, found);
             Set<Integer> unstable = new TreeSet<>();
             user.queue.run(
-                    coordinator.unstable(
-                            group(),
-                            List.of(),
-                            all -> all.forEach(one -> unstable.add(one.partition()))));
+                    coordinator.unstable(group(), List.of(), all -> all.forEach(one -> unstable.add(one.partition()))));
             assertEquals(staged.keySet(), unstable);
         }
     }
@@ -235,19 +210,17 @@ class TransactionsModelTest {
     private void check() {
         for (int partition = 0; partition < LANES; partition++) {
             int own = partition;
-            long firstOpen =
-                    programs.stream()
-                            .filter(one -> one.written.containsKey(own))
-                            .mapToLong(one -> one.written.get(own).firstKey())
-                            .min()
-                            .orElse(Long.MAX_VALUE);
+            long firstOpen = programs.stream()
+                    .filter(one -> one.written.containsKey(own))
+                    .mapToLong(one -> one.written.get(own).firstKey())
+                    .min()
+                    .orElse(Long.MAX_VALUE);
             SortedMap<Long, String> expected = committed.get(partition).headMap(firstOpen);
             assertEquals(expected, user.consume(lane(partition), 0, 1 + random.nextInt(999), true));
             assertEquals(expected, user.read(lane(partition), 1 + random.nextInt(30)));
-            assertTrue(
-                    user.consume(lane(partition), 0, 9_999, false)
-                            .entrySet()
-                            .containsAll(committed.get(partition).entrySet()));
+            assertTrue(user.consume(lane(partition), 0, 9_999, false)
+                    .entrySet()
+                    .containsAll(committed.get(partition).entrySet()));
         }
         programs.forEach(Program::checkOffsets);
     }
@@ -256,8 +229,7 @@ class TransactionsModelTest {
     private void repeat(Supplier<Plan<Topics>> request) {
         run(request.get(), random.nextInt(8));
         Answer answer = user.queue.run(request.get());
-        if (answer instanceof Rejected rejected
-                && rejected.rejection() == QueueRejection.TRANSACTION_ENDING) {
+        if (answer instanceof Rejected rejected && rejected.rejection() == QueueRejection.TRANSACTION_ENDING) {
             carry();
             answer = user.queue.run(request.get());
         }
@@ -279,21 +251,14 @@ class TransactionsModelTest {
     }
 
     private void submit(Plan.Submit<Topics> step) {
-        user.queue.run(
-                count -> new Plan.Submit<>(step.partition(), step.command(), Plan.Done::new));
+        user.queue.run(count -> new Plan.Submit<>(step.partition(), step.command(), Plan.Done::new));
     }
 
     private void carry() {
         List<Errand<Topics>> errands = new ArrayList<>();
         user.queue
                 .partitions()
-                .forEach(
-                        log ->
-                                log.ask(
-                                        (rows, now) ->
-                                                Lookup.done(
-                                                        errands::addAll,
-                                                        TransactionTimers.errands(rows))));
+                .forEach(log -> log.ask((rows, now) -> Lookup.done(errands::addAll, TransactionTimers.errands(rows))));
         for (Errand<Topics> errand : errands) {
             user.queue.submit(new Verb.Intent<>(errand.to(), errand.command()));
             user.queue.submit(new Verb.Intent<>(errand.from(), errand.then()));
@@ -312,23 +277,18 @@ class TransactionsModelTest {
         program.restart();
         user.pass(Duration.ZERO);
         check();
-        assertTrue(
-                user.queue.partitions().stream()
-                        .allMatch(log -> log.decided().indexes.hasStored()));
+        assertTrue(user.queue.partitions().stream()
+                .allMatch(log -> log.decided().indexes.hasStored()));
     }
 
     @Test
     void aMemberThatTheGroupDoesNotHaveStagesNoOffsets() {
         user.put("orders", LANES);
-        ReaderGroups.MemberId member =
-                new ReaderGroups.MemberId(new ReaderGroups.GroupId(0, "g"), "gone", 1);
+        ReaderGroups.MemberId member = new ReaderGroups.MemberId(new ReaderGroups.GroupId(0, "g"), "gone", 1);
         assertRefused(
                 QueueRejection.MEMBER_UNKNOWN,
-                user.queue.run(
-                        coordinator.stage(
-                                user.init("a", 1),
-                                member,
-                                List.of(new ReaderGroups.Committed(lane(0), 1, "")))));
+                user.queue.run(coordinator.stage(
+                        user.init("a", 1), member, List.of(new ReaderGroups.Committed(lane(0), 1, "")))));
     }
 
     @Tag("long")
@@ -343,8 +303,7 @@ class TransactionsModelTest {
         }
         assertEquals(0, last.epoch());
         assertRefused(
-                QueueRejection.PRODUCER_UNKNOWN,
-                user.queue.run(coordinator.extend(first, List.of(), none -> {})));
+                QueueRejection.PRODUCER_UNKNOWN, user.queue.run(coordinator.extend(first, List.of(), none -> {})));
     }
 
     private static void assertRefused(QueueRejection why, Answer answer) {

@@ -40,9 +40,7 @@ class StripeTest {
         }
         has(wallet.read("bank", ""), "'posted':'-56.00'", "'version':13", "'stripes':4");
         has(wallet.open("bank", "external"), "DONE", "'posted':'-56.00'");
-        has(
-                wallet.call("POST /v1/balances/query", Map.of("accounts", List.of("bank"))),
-                "'posted':'-56.00'");
+        has(wallet.call("POST /v1/balances/query", Map.of("accounts", List.of("bank"))), "'posted':'-56.00'");
         has(
                 wallet.call("GET /v1/accounts", Map.of("prefix", "b", "limit", "1")),
                 "'posted':'-56.00'",
@@ -92,7 +90,8 @@ class StripeTest {
             requests.add(() -> wallet.transfer(id, "bank", "fees", "1.00"));
             requests.add(() -> wallet.finish("g-" + id, legs));
         }
-        assertEquals(6, requests.stream().map(Supplier::get).filter(STALE::equals).count());
+        assertEquals(
+                6, requests.stream().map(Supplier::get).filter(STALE::equals).count());
 
         wallet.learn();
 
@@ -112,14 +111,10 @@ class StripeTest {
             String id = "t-" + first;
             String paid = wallet.transfer(id, "bank", in(first), "2.00");
             for (int again = 1; again <= 4; again++) {
-                has(
-                        wallet.transfer(id, "bank", in(again), "2.00"),
-                        again == first ? paid : "'differs':['to_account']");
+                has(wallet.transfer(id, "bank", in(again), "2.00"), again == first ? paid : "'differs':['to_account']");
             }
             has(wallet.hold(id, "bank", in(first), "2.00"), "idempotency-mismatch");
-            has(
-                    wallet.call(FIND, Map.of("transaction_id", id, "from_account", "bank")),
-                    "'to_account':'" + in(first));
+            has(wallet.call(FIND, Map.of("transaction_id", id, "from_account", "bank")), "'to_account':'" + in(first));
         }
         wallet.stands("bank", "-48.00", "0.00", "0.00");
     }
@@ -133,9 +128,7 @@ class StripeTest {
         String second = wallet.transfer("twice", "old", in(3), "3.00");
         wallet.writeDetails(true);
         for (int again = 1; again <= 4; again++) {
-            has(
-                    wallet.transfer("t", "old", in(again), "2.00"),
-                    again == 2 ? paid : "idempotency-mismatch");
+            has(wallet.transfer("t", "old", in(again), "2.00"), again == 2 ? paid : "idempotency-mismatch");
         }
         assertEquals(second, wallet.transfer("twice", "old", in(3), "3.00"));
         Map<String, Object> id = Map.of("transaction_id", "twice", "from_account", "old");
@@ -147,27 +140,23 @@ class StripeTest {
     @Test
     void reversalsAreBoundedAndLinkedWhicheverSideIsStriped() {
         wallet.open("fees", "system");
-        for (List<String> pair :
-                List.of(List.of("bank", in(2)), List.of(in(3), "bank"), List.of("fees", "bank"))) {
+        for (List<String> pair : List.of(List.of("bank", in(2)), List.of(in(3), "bank"), List.of("fees", "bank"))) {
             wallet.transfer("t", pair.get(0), pair.get(1), "4.00");
             for (int i = 1; i <= 5; i++) {
-                String back =
-                        wallet.call(
-                                "POST /v1/transfers/{transfer_id}/reverse",
-                                Map.of(
-                                        "transfer_id",
-                                        "t",
-                                        "from_account",
-                                        pair.get(0),
-                                        "amount",
-                                        "1.00",
-                                        "transaction_id",
-                                        pair.get(0) + i));
+                String back = wallet.call(
+                        "POST /v1/transfers/{transfer_id}/reverse",
+                        Map.of(
+                                "transfer_id",
+                                "t",
+                                "from_account",
+                                pair.get(0),
+                                "amount",
+                                "1.00",
+                                "transaction_id",
+                                pair.get(0) + i));
                 has(back, i <= 4 ? "DONE" : "reversal-exceeds-original");
             }
-            has(
-                    wallet.call(FIND, Map.of("transaction_id", "t", "from_account", pair.get(0))),
-                    "'reversed':'4.00'");
+            has(wallet.call(FIND, Map.of("transaction_id", "t", "from_account", pair.get(0))), "'reversed':'4.00'");
         }
         wallet.stands("bank", "-40.00", "0.00", "0.00");
     }
@@ -176,14 +165,11 @@ class StripeTest {
     void aGroupOfOneCustomerWithStripedAccountsIsLocal() {
         wallet.open("fees", "system");
         for (int partition = 1; partition <= 4; partition++) {
-            List<?> legs =
-                    List.of(
-                            LegSamples.transfer("bank", in(partition), "5.00"),
-                            LegSamples.transfer(in(partition), "fees", "15.00"));
+            List<?> legs = List.of(
+                    LegSamples.transfer("bank", in(partition), "5.00"),
+                    LegSamples.transfer(in(partition), "fees", "15.00"));
             has(
-                    wallet.call(
-                            "POST /v1/transfers/group",
-                            Map.of("transaction_id", "g" + partition, "legs", legs)),
+                    wallet.call("POST /v1/transfers/group", Map.of("transaction_id", "g" + partition, "legs", legs)),
                     "DONE");
         }
         wallet.stands("fees", "60.00", "0.00", "0.00");
@@ -192,9 +178,7 @@ class StripeTest {
     @Test
     void holdsPayStripedAccountsAndArePaidByThem() {
         for (int partition = 1; partition <= 4; partition++) {
-            has(
-                    wallet.call("POST /v1/holds", order("h", in(partition), "bank", "1.00")),
-                    "CREATED");
+            has(wallet.call("POST /v1/holds", order("h", in(partition), "bank", "1.00")), "CREATED");
             wallet.call("POST /v1/holds", order("h-" + partition, "bank", in(partition), "2.00"));
         }
         wallet.carryAll();
@@ -202,36 +186,18 @@ class StripeTest {
 
         String capture = "POST /v1/holds/{hold_id}/capture";
         for (int partition = 1; partition <= 4; partition++) {
-            wallet.call(
-                    capture,
-                    Map.of("hold_id", "h", "from_account", in(partition), "transaction_id", "c"));
-            wallet.call(
-                    capture,
-                    Map.of(
-                            "hold_id",
-                            "h-" + partition,
-                            "from_account",
-                            "bank",
-                            "transaction_id",
-                            "c"));
+            wallet.call(capture, Map.of("hold_id", "h", "from_account", in(partition), "transaction_id", "c"));
+            wallet.call(capture, Map.of("hold_id", "h-" + partition, "from_account", "bank", "transaction_id", "c"));
         }
         wallet.stands("bank", "-44.00", "0.00", "0.00");
     }
 
     @Test
     void aFreezeStopsEveryStripe() {
-        has(
-                wallet.act("bank", "freeze", "direction", "debit", "if_version", 2L),
-                "version-mismatch",
-                "'version':5");
-        has(
-                wallet.act("bank", "freeze", "direction", "debit", "if_version", 5L),
-                "FROZEN_DEBIT",
-                "'posted':'-40.00'");
+        has(wallet.act("bank", "freeze", "direction", "debit", "if_version", 2L), "version-mismatch", "'version':5");
+        has(wallet.act("bank", "freeze", "direction", "debit", "if_version", 5L), "FROZEN_DEBIT", "'posted':'-40.00'");
         for (int partition = 1; partition <= 4; partition++) {
-            has(
-                    wallet.transfer("t-1-" + partition, "bank", in(partition), "1.00"),
-                    "source-frozen");
+            has(wallet.transfer("t-1-" + partition, "bank", in(partition), "1.00"), "source-frozen");
         }
         wallet.act("bank", "unfreeze");
         for (int partition = 1; partition <= 4; partition++) {
@@ -256,9 +222,7 @@ class StripeTest {
     @Test
     void aTransferThatOvertakesAClosingKeepsTheAccountOpen() {
         wallet.open("fees", "system");
-        wallet.submit(
-                home("fees"),
-                new AccountCommand.CloseAccount(new AccountCommand.Target(0, 0, "fees")));
+        wallet.submit(home("fees"), new AccountCommand.CloseAccount(new AccountCommand.Target(0, 0, "fees")));
 
         has(wallet.transfer("t", in(home("fees") % 4 + 1), "fees", "1.00"), "DONE");
         wallet.carryAll();
@@ -291,8 +255,7 @@ class StripeTest {
 
     private List<Map<?, ?>> statement(String order) {
         List<Map<?, ?>> rows = new ArrayList<>();
-        Map<String, Object> fields =
-                new HashMap<>(Map.of("account_id", "bank", "limit", "7", "order", order));
+        Map<String, Object> fields = new HashMap<>(Map.of("account_id", "bank", "limit", "7", "order", order));
         do {
             Answer answer = wallet.answer("GET /v1/accounts/{account_id}/statement", fields);
             Map<String, Object> page = Members.of(((Answer.Accepted) answer).document());

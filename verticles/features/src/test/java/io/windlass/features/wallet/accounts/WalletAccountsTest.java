@@ -14,32 +14,23 @@ class WalletAccountsTest {
 
     @Test
     void openedAccountIsToldInFull() {
-        String opened =
-                "{\"account_id\":\"alice\",\"currency\":\"USD\",\"kind\":\"customer\","
-                        + "\"state\":\"OPEN\",\"overdraft_limit\":\"100.00\",\"posted\":\"0.00\","
-                        + "\"held\":\"0.00\",\"incoming\":\"0.00\",\"available\":\"100.00\","
-                        + "\"version\":1,\"opened_at\":\"2027-01-15T08:00:00.001000003Z\","
-                        + "\"last_position\":\"1:2\",\"metadata\":{\"team\":\"red\"}}";
+        String opened = "{\"account_id\":\"alice\",\"currency\":\"USD\",\"kind\":\"customer\","
+                + "\"state\":\"OPEN\",\"overdraft_limit\":\"100.00\",\"posted\":\"0.00\","
+                + "\"held\":\"0.00\",\"incoming\":\"0.00\",\"available\":\"100.00\","
+                + "\"version\":1,\"opened_at\":\"2027-01-15T08:00:00.001000003Z\","
+                + "\"last_position\":\"1:2\",\"metadata\":{\"team\":\"red\"}}";
         assertEquals("CREATED " + opened, openAlice("100.00"));
         assertEquals("DONE " + opened, openAlice("100"));
         assertEquals("DONE " + opened, wallet.account("alice"));
-        assertEquals(
-                "account-exists-different {\"differs\":[\"overdraft_limit\"]}", openAlice("1"));
+        assertEquals("account-exists-different {\"differs\":[\"overdraft_limit\"]}", openAlice("1"));
         assertEquals(2, wallet.logged());
     }
 
     @Test
     void openingAgainIsAnsweredByThePresentState() {
         openAlice("100.00");
-        wallet.call(
-                "POST /v1/accounts/{account_id}/limit",
-                "account_id",
-                "alice",
-                "overdraft_limit",
-                "50.00");
-        assertEquals(
-                "account-exists-different {\"differs\":[\"overdraft_limit\"]}",
-                openAlice("100.00"));
+        wallet.call("POST /v1/accounts/{account_id}/limit", "account_id", "alice", "overdraft_limit", "50.00");
+        assertEquals("account-exists-different {\"differs\":[\"overdraft_limit\"]}", openAlice("100.00"));
         assertTrue(openAlice("50.00").startsWith("DONE"));
         wallet.call("POST /v1/accounts/{account_id}/close", "account_id", "alice");
         assertEquals("account-exists-different {\"differs\":[\"state\"]}", openAlice("50.00"));
@@ -77,18 +68,12 @@ class WalletAccountsTest {
         assertEquals("invalid-id account_id", open("\ta", "currency", "USD"));
         assertEquals("invalid-field affinity", open("family:a", "currency", "USD"));
         assertTrue(open("family:a", "currency", "USD", "affinity", true).startsWith("CREATED"));
-        assertEquals(
-                "amount-scale overdraft_limit",
-                open("a", "currency", "JPY", "overdraft_limit", "1.0"));
+        assertEquals("amount-scale overdraft_limit", open("a", "currency", "JPY", "overdraft_limit", "1.0"));
         assertEquals(
                 "invalid-field overdraft_limit",
                 open("a", "currency", "JPY", "kind", "system", "overdraft_limit", "1"));
-        assertEquals(
-                "invalid-field metadata",
-                open("a", "currency", "USD", "metadata", Map.of("n", 1L)));
-        assertEquals(
-                "invalid-field metadata",
-                open("a", "currency", "USD", "metadata", Map.of("half", "\ud800")));
+        assertEquals("invalid-field metadata", open("a", "currency", "USD", "metadata", Map.of("n", 1L)));
+        assertEquals("invalid-field metadata", open("a", "currency", "USD", "metadata", Map.of("half", "\ud800")));
     }
 
     @Test
@@ -101,14 +86,12 @@ class WalletAccountsTest {
         many.remove("n16");
         assertTrue(open("a", "currency", "USD", "metadata", many).startsWith("CREATED"));
         Map<String, Object> longText = Map.of("n", "v".repeat(1_025));
-        assertEquals(
-                "metadata-too-large metadata", open("b", "currency", "USD", "metadata", longText));
+        assertEquals("metadata-too-large metadata", open("b", "currency", "USD", "metadata", longText));
         Map<String, Object> longInAll = new HashMap<>();
         for (int i = 0; i < 5; i++) {
             longInAll.put("n" + i, "v".repeat(1_000));
         }
-        assertEquals(
-                "metadata-too-large metadata", open("b", "currency", "USD", "metadata", longInAll));
+        assertEquals("metadata-too-large metadata", open("b", "currency", "USD", "metadata", longInAll));
     }
 
     @Test
@@ -172,10 +155,8 @@ class WalletAccountsTest {
         String mismatch = "version-mismatch {\"version\":1}";
         assertEquals(mismatch, wallet.act("alice", "close", "if_version", 2L));
         assertEquals(mismatch, wallet.act("alice", "unfreeze", "if_version", 2L));
-        assertEquals(
-                mismatch, wallet.act("alice", "limit", "overdraft_limit", "1", "if_version", 2L));
-        assertEquals(
-                mismatch, wallet.act("alice", "freeze", "direction", "debit", "if_version", 2L));
+        assertEquals(mismatch, wallet.act("alice", "limit", "overdraft_limit", "1", "if_version", 2L));
+        assertEquals(mismatch, wallet.act("alice", "freeze", "direction", "debit", "if_version", 2L));
         assertState("CLOSED", wallet.act("alice", "close", "if_version", 1L));
     }
 
@@ -184,8 +165,7 @@ class WalletAccountsTest {
         assertEquals("account-not-found {}", wallet.account("alice"));
         assertEquals("account-not-found {}", wallet.act("alice", "close", "if_version", 2L));
         assertEquals(
-                "account-not-found {}",
-                wallet.call("GET /v1/accounts/{account_id}/balance", "account_id", "alice"));
+                "account-not-found {}", wallet.call("GET /v1/accounts/{account_id}/balance", "account_id", "alice"));
     }
 
     @Test

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class WalletCurrenciesTest {
     private static final String POINT =
-            "{\"code\":\"POINT\",\"numeric\":null,\"scale\":3,\"name\":\"Point\","
-                    + "\"status\":\"active\"}";
+            "{\"code\":\"POINT\",\"numeric\":null,\"scale\":3,\"name\":\"Point\"," + "\"status\":\"active\"}";
     private final WalletFixture wallet = new WalletFixture();
 
     @Test
@@ -30,10 +29,8 @@ class WalletCurrenciesTest {
         assertScale("CLF", 4);
         String list = wallet.call("GET /v1/currencies");
         assertTrue(list.startsWith("DONE {\"edition\":1,\"number\":1,\"currencies\":[{"), list);
-        assertTrue(
-                list.contains(
-                        "{\"code\":\"ALL\",\"numeric\":\"008\",\"scale\":2,\"name\":\"Lek\","
-                                + "\"status\":\"active\"}"));
+        assertTrue(list.contains(
+                "{\"code\":\"ALL\",\"numeric\":\"008\",\"scale\":2,\"name\":\"Lek\"," + "\"status\":\"active\"}"));
     }
 
     private void assertScale(String code, int scale) {
@@ -44,15 +41,9 @@ class WalletCurrenciesTest {
     void ownCurrencyIsRegisteredOnceAndNeverChanged() {
         assertEquals("CREATED " + POINT, register("POINT", 3, "Point"));
         assertEquals("DONE " + POINT, register("POINT", 3, "Point"));
-        assertEquals(
-                "currency-exists-different {\"differs\":[\"scale\"]}",
-                register("POINT", 2, "Point"));
-        assertEquals(
-                "currency-exists-different {\"differs\":[\"name\"]}",
-                register("POINT", 3, "Points"));
-        assertEquals(
-                "currency-exists-different {\"differs\":[\"scale\"]}",
-                register("USD", 3, "US Dollar"));
+        assertEquals("currency-exists-different {\"differs\":[\"scale\"]}", register("POINT", 2, "Point"));
+        assertEquals("currency-exists-different {\"differs\":[\"name\"]}", register("POINT", 3, "Points"));
+        assertEquals("currency-exists-different {\"differs\":[\"scale\"]}", register("USD", 3, "US Dollar"));
         assertTrue(register("USD", 2, "US Dollar").startsWith("DONE"));
         assertEquals("invalid-field scale", register("OTHER", 10, "x"));
         assertEquals("invalid-field code", register("X", 1, "x"));
@@ -68,8 +59,7 @@ class WalletCurrenciesTest {
         assertTrue(wallet.submit(third).startsWith("CREATED"));
         assertTrue(wallet.submit(second).startsWith("DONE"));
         assertEquals(
-                "currency-exists-different {}",
-                wallet.submit(new CurrencyCommand.RegisterCurrency(2, 1, "CCC", "C")));
+                "currency-exists-different {}", wallet.submit(new CurrencyCommand.RegisterCurrency(2, 1, "CCC", "C")));
     }
 
     @Test

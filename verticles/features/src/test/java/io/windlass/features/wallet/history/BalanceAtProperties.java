@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 class BalanceAtProperties {
     private static final String BALANCE = "GET /v1/accounts/{account_id}/balance";
     private static final List<String> ACCOUNTS = List.of("bank", "alice", "bob", "carol");
-    private static final Pattern PLACE =
-            Pattern.compile("\"position\":\"([^\"]+)\",\"time\":\"([^\"]+)\"");
+    private static final Pattern PLACE = Pattern.compile("\"position\":\"([^\"]+)\",\"time\":\"([^\"]+)\"");
     private static final int STEPS = 1_500;
 
     private final WalletFixture wallet = new WalletFixture();

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class EventPageTest {
-    private static final Pattern EVENT =
-            Pattern.compile("\"cut\":\"([^\"]+)\",\"position\":\"([^\"]+)\"");
+    private static final Pattern EVENT = Pattern.compile("\"cut\":\"([^\"]+)\",\"position\":\"([^\"]+)\"");
     private static final Pattern CURSOR = Pattern.compile("\"next_cursor\":\"([^\"]+)\"");
     private static final String EVENTS = "GET /v1/events";
 
@@ -67,21 +66,13 @@ class EventPageTest {
 
     @Test
     void manyBalancesAreReadAtOneCut() {
-        String now =
-                call("POST /v1/balances/query", "accounts", List.of("a7", "nobody", "a3", "a1"));
+        String now = call("POST /v1/balances/query", "accounts", List.of("a7", "nobody", "a3", "a1"));
         List<String> cut = new ArrayList<>();
         Matcher position = Pattern.compile("[0-9]+:[0-9]+").matcher(now.split("balances", 2)[0]);
         while (position.find()) {
             cut.add(position.group());
         }
-        assertEquals(
-                now,
-                call(
-                        "POST /v1/balances/query",
-                        "accounts",
-                        List.of("a7", "nobody", "a3", "a1"),
-                        "cut",
-                        cut));
+        assertEquals(now, call("POST /v1/balances/query", "accounts", List.of("a7", "nobody", "a3", "a1"), "cut", cut));
         assertTrue(now.endsWith("\"missing\":[\"nobody\"],\"in_transit\":[]}"), now);
     }
 

@@ -28,13 +28,9 @@ class PaymentsTest {
 
     @Test
     void aLegSpendsWhatAnEarlierOneBringsFromAnotherPartition() {
+        has(wallet.finish("g", transfer(BUYER, SELLER, "10.00"), transfer(SELLER, TAX, "20.00")), "SUCCEEDED");
         has(
-                wallet.finish(
-                        "g", transfer(BUYER, SELLER, "10.00"), transfer(SELLER, TAX, "20.00")),
-                "SUCCEEDED");
-        has(
-                wallet.finish(
-                        "late", transfer(SELLER, BUYER, "5.00"), transfer(TAX, SELLER, "5.00")),
+                wallet.finish("late", transfer(SELLER, BUYER, "5.00"), transfer(TAX, SELLER, "5.00")),
                 "insufficient-funds",
                 "'leg':0");
         wallet.hold("h", TAX, SELLER, "30.00");
@@ -48,15 +44,9 @@ class PaymentsTest {
     @Test
     void theIdOfAGroupCountsForEachPayer() {
         wallet.finish("g", transfer(BUYER, TAX, "1.00"), transfer(SELLER, TAX, "2.00"));
-        has(
-                wallet.group("g", transfer(SELLER, TAX, "2.00"), transfer(BUYER, TAX, "1.00")),
-                "'differs':['legs']");
+        has(wallet.group("g", transfer(SELLER, TAX, "2.00"), transfer(BUYER, TAX, "1.00")), "'differs':['legs']");
         has(wallet.transfer("g", SELLER, TAX, "2.00"), "'differs':['operation']");
-        has(
-                find("g", SELLER),
-                "SUCCEEDED",
-                "'amount':'2.00'",
-                "'legs':[{'leg':0,'from_account':'" + BUYER);
+        has(find("g", SELLER), "SUCCEEDED", "'amount':'2.00'", "'legs':[{'leg':0,'from_account':'" + BUYER);
         wallet.stands(TAX, "13.00", "0.00", "0.00");
     }
 
@@ -71,8 +61,7 @@ class PaymentsTest {
         assertEquals(rest, reverse("g", "r-3"));
         has(reverse("g", "r-4"), "reversal-exceeds-original");
         has(find("g", BUYER), "'reversed':'10.00'", "'reversed':'15.00'");
-        Stream.of(BUYER, SELLER, TAX)
-                .forEach(account -> wallet.stands(account, "10.00", "0.00", "0.00"));
+        Stream.of(BUYER, SELLER, TAX).forEach(account -> wallet.stands(account, "10.00", "0.00", "0.00"));
     }
 
     @Test
@@ -86,15 +75,8 @@ class PaymentsTest {
         has(reverse("c", "r-1"), "invalid-field hold_id");
         has(reverse("c", "r-1", "hold_id", "h-2"), "SUCCEEDED");
         has(reverse("c", "r-2", "hold_id", "h-2"), "reversal-exceeds-original");
-        has(
-                find("c", BUYER, "hold_id", "h-1"),
-                "'reversed':'0.00'",
-                "'description':'tea'",
-                "'hold_id':'h-1'");
-        has(
-                wallet.read(SELLER, "/statement"),
-                "'transaction_id':'c','counterparty':'" + BUYER,
-                "'description':'tea'");
+        has(find("c", BUYER, "hold_id", "h-1"), "'reversed':'0.00'", "'description':'tea'", "'hold_id':'h-1'");
+        has(wallet.read(SELLER, "/statement"), "'transaction_id':'c','counterparty':'" + BUYER, "'description':'tea'");
     }
 
     @Test
@@ -108,27 +90,10 @@ class PaymentsTest {
         wallet.writeDetails(true);
         wallet.transfer("new", "bank", BUYER, "1.00", "metadata", dated, "description", "rent");
         wallet.transfer("dated", "bank", BUYER, "1.00", "value_date", "2020-02-02");
-        String journal =
-                wallet.call("GET /v1/audit/journal", Map.of()).replaceAll("\\([0-9:]+\\) ", "");
-        has(
-                journal,
-                "2019-01-01 old  ; booked:2027",
-                "2027-01-15 new | rent",
-                "2020-02-02 dated  ; booked:2027");
-        has(
-                wallet.transfer(
-                        "old",
-                        "bank",
-                        BUYER,
-                        "1.00",
-                        "metadata",
-                        dated,
-                        "value_date",
-                        "2019-01-01"),
-                "SUCCEEDED");
-        has(
-                wallet.transfer("dated", "bank", BUYER, "1.00", "value_date", "2020-02-03"),
-                "'differs':['value_date']");
+        String journal = wallet.call("GET /v1/audit/journal", Map.of()).replaceAll("\\([0-9:]+\\) ", "");
+        has(journal, "2019-01-01 old  ; booked:2027", "2027-01-15 new | rent", "2020-02-02 dated  ; booked:2027");
+        has(wallet.transfer("old", "bank", BUYER, "1.00", "metadata", dated, "value_date", "2019-01-01"), "SUCCEEDED");
+        has(wallet.transfer("dated", "bank", BUYER, "1.00", "value_date", "2020-02-03"), "'differs':['value_date']");
     }
 
     @Test
@@ -154,10 +119,7 @@ class PaymentsTest {
                 wallet.call("GET /v1/transfers", Map.of("to", "2020-01-01T00:00:00Z")),
                 "'transfers':[]",
                 "'next_cursor':null");
-        has(
-                wallet.call(
-                        "GET /v1/events", Map.of("types", "account.frozen", "account_id", SELLER)),
-                "'reason':'audit'");
+        has(wallet.call("GET /v1/events", Map.of("types", "account.frozen", "account_id", SELLER)), "'reason':'audit'");
     }
 
     private List<String> holds(Map<String, Object> query) {
@@ -165,11 +127,8 @@ class PaymentsTest {
         Map<String, Object> fields = new HashMap<>(query);
         do {
             Map<String, Object> page =
-                    Members.of(
-                            ((Answer.Accepted) wallet.answer("GET /v1/holds", fields, "limit", "2"))
-                                    .document());
-            ((List<?>) page.get("holds"))
-                    .forEach(hold -> ids.add((String) ((Map<?, ?>) hold).get("hold_id")));
+                    Members.of(((Answer.Accepted) wallet.answer("GET /v1/holds", fields, "limit", "2")).document());
+            ((List<?>) page.get("holds")).forEach(hold -> ids.add((String) ((Map<?, ?>) hold).get("hold_id")));
             fields.put("cursor", page.get("next_cursor"));
         } while (fields.get("cursor") != null);
         return ids.stream().sorted().toList();
@@ -177,14 +136,11 @@ class PaymentsTest {
 
     private String find(String id, String from, Object... more) {
         return wallet.call(
-                "GET /v1/transfers/{transaction_id}",
-                Map.of("transaction_id", id, "from_account", from),
-                more);
+                "GET /v1/transfers/{transaction_id}", Map.of("transaction_id", id, "from_account", from), more);
     }
 
     private String reverse(String original, String id, Object... more) {
-        Map<String, Object> fields =
-                Map.of("transfer_id", original, "from_account", BUYER, "transaction_id", id);
+        Map<String, Object> fields = Map.of("transfer_id", original, "from_account", BUYER, "transaction_id", id);
         wallet.call("POST /v1/transfers/{transfer_id}/reverse", fields, more);
         wallet.carryAll();
         return wallet.call("POST /v1/transfers/{transfer_id}/reverse", fields, more);

@@ -34,9 +34,7 @@ class StatementTest {
                         + row("3", "002000006", "AccountOpened", "0.00", "credit", "0.00")
                         + ","
                         + row("4", "003000009", "Transferred", "5.00", "credit", "5.00")
-                                .replace(
-                                        "\"transaction_id\":null",
-                                        "\"transaction_id\":\"fund-alice\"")
+                                .replace("\"transaction_id\":null", "\"transaction_id\":\"fund-alice\"")
                                 .replace("\"counterparty\":null", "\"counterparty\":\"bank\"")
                         + ","
                         + row("5", "004000012", "Transferred", "2.00", "debit", "3.00")
@@ -49,17 +47,11 @@ class StatementTest {
     }
 
     private static String row(
-            String sequence,
-            String nanos,
-            String type,
-            String amount,
-            String direction,
-            String after) {
+            String sequence, String nanos, String type, String amount, String direction, String after) {
         return "{\"position\":\"1:%s\",\"time\":\"2027-01-15T08:00:00.%sZ\",\"type\":\"%s\","
                         .formatted(sequence, nanos, type)
                 + "\"transaction_id\":null,\"counterparty\":null,"
-                + "\"amount\":\"%s\",\"direction\":\"%s\",\"balance_after\":\"%s\","
-                        .formatted(amount, direction, after)
+                + "\"amount\":\"%s\",\"direction\":\"%s\",\"balance_after\":\"%s\",".formatted(amount, direction, after)
                 + "\"description\":\"\",\"leg\":0,\"value_date\":null}";
     }
 
@@ -70,21 +62,12 @@ class StatementTest {
         }
         for (String order : List.of("asc", "desc")) {
             List<String> balances = new ArrayList<>();
-            String page =
-                    wallet.call(STATEMENT, "account_id", "alice", "order", order, "limit", "7");
+            String page = wallet.call(STATEMENT, "account_id", "alice", "order", order, "limit", "7");
             Matcher cursor = CURSOR.matcher(page);
             while (cursor.find()) {
                 add(page, balances);
                 wallet.transfer("more-" + order + balances.size(), "alice", "bank", "0.01");
-                page =
-                        wallet.call(
-                                STATEMENT,
-                                "account_id",
-                                "alice",
-                                "limit",
-                                "7",
-                                "cursor",
-                                cursor.group(1));
+                page = wallet.call(STATEMENT, "account_id", "alice", "limit", "7", "cursor", cursor.group(1));
                 cursor = CURSOR.matcher(page);
             }
             add(page, balances);
@@ -127,18 +110,12 @@ class StatementTest {
     }
 
     private String balanceAt(String position) {
-        return wallet.call(
-                "GET /v1/accounts/{account_id}/balance",
-                "account_id",
-                "alice",
-                "at_position",
-                position);
+        return wallet.call("GET /v1/accounts/{account_id}/balance", "account_id", "alice", "at_position", position);
     }
 
     @Test
     void aBalanceIsExplainedByItsNewestEvent() {
-        String explained =
-                wallet.call("GET /v1/accounts/{account_id}/explain", "account_id", "alice");
+        String explained = wallet.call("GET /v1/accounts/{account_id}/explain", "account_id", "alice");
         assertTrue(explained.contains("\"posted\":\"5.00\""), explained);
         assertTrue(explained.contains("\"transaction_id\":\"fund-alice\""), explained);
         assertTrue(explained.endsWith("\"previous_position\":\"1:3\"}"), explained);

@@ -48,17 +48,9 @@ class TrialBalanceTest {
             case 3 -> wallet.transfer(id, in(from), "nobody", "1.00");
             case 4 -> wallet.open(id, "customer");
             case 5 ->
-                    wallet.call(
-                            "POST /v1/holds/{hold_id}/capture",
-                            Map.of(
-                                    "hold_id",
-                                    "h",
-                                    "from_account",
-                                    in(1),
-                                    "transaction_id",
-                                    id,
-                                    "amount",
-                                    "0.10"));
+                wallet.call(
+                        "POST /v1/holds/{hold_id}/capture",
+                        Map.of("hold_id", "h", "from_account", in(1), "transaction_id", id, "amount", "0.10"));
             default -> wallet.carry(from, to);
         }
     }

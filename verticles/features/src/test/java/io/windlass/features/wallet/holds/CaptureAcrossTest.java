@@ -70,10 +70,7 @@ class CaptureAcrossTest {
         has(pay("c-1", "bank", "4.00"), "'differs':['to_account']");
         has(wallet.onHold("void", "h", A, "c-1"), "'differs':['operation']");
         has(wallet.onHold("void", "h", A, "v"), "OVERLOADED");
-        has(
-                wallet.call("GET /v1/audit/in-transit", Map.of()),
-                "'total':1",
-                "'to_account':'" + B + "','amount':'4.00'");
+        has(wallet.call("GET /v1/audit/in-transit", Map.of()), "'total':1", "'to_account':'" + B + "','amount':'4.00'");
         wallet.pass(Duration.ofHours(1));
         wallet.carryAll();
         wallet.pass(Duration.ZERO);
@@ -83,9 +80,8 @@ class CaptureAcrossTest {
     }
 
     private String pay(String id, String to, String amount, Object... more) {
-        Object[] fields =
-                Stream.concat(Stream.of("to_account", to, "amount", amount), Stream.of(more))
-                        .toArray();
+        Object[] fields = Stream.concat(Stream.of("to_account", to, "amount", amount), Stream.of(more))
+                .toArray();
         return wallet.onHold("capture", "h", A, id, fields);
     }
 }

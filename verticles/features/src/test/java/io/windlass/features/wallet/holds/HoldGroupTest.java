@@ -71,14 +71,13 @@ class HoldGroupTest {
         wallet.hold("gone", D, A, "7.00");
         wallet.carryAll();
 
-        String done =
-                wallet.finish(
-                        "g",
-                        transfer(A, B, "1.00"),
-                        capture("named", B, AMOUNT, "3.00", "final", true),
-                        capture("open", C, TO, A),
-                        release("gone", D),
-                        hold("new", D, "10.00", TO, B));
+        String done = wallet.finish(
+                "g",
+                transfer(A, B, "1.00"),
+                capture("named", B, AMOUNT, "3.00", "final", true),
+                capture("open", C, TO, A),
+                release("gone", D),
+                hold("new", D, "10.00", TO, B));
 
         has(done, "DONE");
         wallet.stands(A, "15.00", "0.00", "0.00");
@@ -107,19 +106,14 @@ class HoldGroupTest {
         broken.put("capture-exceeds-hold", capture("far", D, AMOUNT, "1.01"));
         broken.put("currency-mismatch", capture("far", D, AMOUNT, "0.001"));
         broken.put("hold-for-another-account", capture("far", D, TO, B));
-        broken.forEach(
-                (code, leg) -> {
-                    for (int index = 0; index <= 3; index++) {
-                        List<Object> legs =
-                                new ArrayList<>(
-                                        List.of(
-                                                hold("n", A, "1.00", TO, C),
-                                                capture("h", B, TO, D),
-                                                release("v", C)));
-                        legs.add(index, leg);
-                        has(wallet.finish(code + index, legs.toArray()), code, "'leg':" + index);
-                    }
-                });
+        broken.forEach((code, leg) -> {
+            for (int index = 0; index <= 3; index++) {
+                List<Object> legs =
+                        new ArrayList<>(List.of(hold("n", A, "1.00", TO, C), capture("h", B, TO, D), release("v", C)));
+                legs.add(index, leg);
+                has(wallet.finish(code + index, legs.toArray()), code, "'leg':" + index);
+            }
+        });
 
         wallet.stands(A, "10.00", "0.00", "1.00");
         wallet.stands(B, "10.00", "4.00", "0.00");
@@ -242,9 +236,7 @@ class HoldGroupTest {
         wallet.hold("h", A, "", "4.00");
         String first = wallet.finish("g", capture("h", A, TO, B, AMOUNT, "1.0"), hold("n", C, "1"));
 
-        assertEquals(
-                first,
-                wallet.group("g", capture("h", A, TO, B, AMOUNT, "1.00"), hold("n", C, "1.00")));
+        assertEquals(first, wallet.group("g", capture("h", A, TO, B, AMOUNT, "1.00"), hold("n", C, "1.00")));
         has(wallet.group("g", capture("h", A, TO, B), hold("n", C, "1")), "'differs':['legs']");
         has(wallet.group("g", transfer(A, B, "1"), transfer(A, C, "1")), "'differs':['legs']");
         has(wallet.transfer("g", A, B, "1.00"), "'differs':['operation']");
@@ -300,21 +292,18 @@ class HoldGroupTest {
         codes.put(hold("h", A, "1.001"), "amount-scale legs");
         codes.put(capture("h", A, AMOUNT, "0.0"), "amount-not-positive legs");
         codes.put(capture("h", A, TO, A), "same-account legs");
-        codes.forEach(
-                (leg, code) ->
-                        assertEquals(
-                                code,
-                                one.call(
-                                        "POST /v1/transfers/group",
-                                        "transaction_id",
-                                        "g",
-                                        "legs",
-                                        List.of(transfer(A, B, "1.00"), leg))));
+        codes.forEach((leg, code) -> assertEquals(
+                code,
+                one.call(
+                        "POST /v1/transfers/group",
+                        "transaction_id",
+                        "g",
+                        "legs",
+                        List.of(transfer(A, B, "1.00"), leg))));
     }
 
     private String phases(String id) {
         return wallet.call(
-                "GET /v1/transfers/{transaction_id}/phases",
-                Map.of("transaction_id", id, "from_account", A));
+                "GET /v1/transfers/{transaction_id}/phases", Map.of("transaction_id", id, "from_account", A));
     }
 }

@@ -62,19 +62,12 @@ public final class HoldSamples {
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("HoldPlaced", new HoldEvent.HoldPlaced(place, from, Optional.of(to)));
         samples.put(
-                "HoldRefused",
-                new HoldEvent.HoldRefused(
-                        place, new Denial(WalletRejection.INSUFFICIENT_FUNDS, 0x30)));
-        samples.put(
-                "HoldCaptured",
-                new HoldEvent.HoldCaptured(capture, hold, 0x11, 0x12, from, Optional.of(to)));
+                "HoldRefused", new HoldEvent.HoldRefused(place, new Denial(WalletRejection.INSUFFICIENT_FUNDS, 0x30)));
+        samples.put("HoldCaptured", new HoldEvent.HoldCaptured(capture, hold, 0x11, 0x12, from, Optional.of(to)));
         samples.put(
                 "CaptureRefused",
-                new HoldEvent.CaptureRefused(
-                        capture, hold, new Denial(WalletRejection.CAPTURE_EXCEEDS_HOLD, 0)));
-        samples.put(
-                "HoldVoided",
-                new HoldEvent.HoldVoided(new HoldCommand.VoidHold(target, id), release));
+                new HoldEvent.CaptureRefused(capture, hold, new Denial(WalletRejection.CAPTURE_EXCEEDS_HOLD, 0)));
+        samples.put("HoldVoided", new HoldEvent.HoldVoided(new HoldCommand.VoidHold(target, id), release));
         samples.put("HoldExpired", new HoldEvent.HoldExpired(new ExpireHold(hold.id()), release));
         samples.putAll(noted(order, from, to));
         samples.putAll(groups(order, from, to));
@@ -93,16 +86,13 @@ public final class HoldSamples {
         samples.put("TransferNoted", new TransferNoted(new NotedTransfer(noted), from, to));
         samples.put(
                 "NotedRefused",
-                new NotedRefused(
-                        new NotedTransfer(noted),
-                        new Denial(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL, 0)));
+                new NotedRefused(new NotedTransfer(noted), new Denial(WalletRejection.REVERSAL_EXCEEDS_ORIGINAL, 0)));
         samples.put("MetadataSet", new AccountEvent.MetadataSet(change, metadata));
         return samples;
     }
 
     private static Map<String, Event<Wallets>> groups(Transfer leg, Posting from, Posting to) {
-        GroupTransfer group =
-                new GroupTransfer(List.of(new Leg(leg, 0, 3), new Leg(leg, 3, 0)), true, false);
+        GroupTransfer group = new GroupTransfer(List.of(new Leg(leg, 0, 3), new Leg(leg, 3, 0)), true, false);
         FailedLeg failure = new FailedLeg(1, new Denial(WalletRejection.SOURCE_FROZEN, 0));
         OpenGroup open = OpenGroup.of(group, new Moment(1, 2, 3));
         OpenGroup.Step step = new OpenGroup.Step(OpenGroup.Kind.TRIED, 3, 0x61, 0x62);
@@ -118,20 +108,13 @@ public final class HoldSamples {
         samples.put("GroupEnded", new GroupEvent.GroupEnded(hear, open.heard(hear), postings));
         samples.put(
                 "BranchTried",
-                new BranchTried(
-                        new TryBranch(arrival, open.id(), 7, shares),
-                        Optional.of(failure),
-                        postings));
+                new BranchTried(new TryBranch(arrival, open.id(), 7, shares), Optional.of(failure), postings));
         HoldAcross across = new HoldAcross(new PlaceHold(leg, 60), 3, true);
         samples.put("HoldTried", new HoldTried(across, Optional.empty(), List.of(from)));
         samples.put("HoldAnswered", new HoldAnswered(hear, across, List.of(from), 0x64));
         samples.put(
-                "BranchPaid",
-                new BranchPaid(
-                        new PayBranch(arrival, open.id(), 7, 5, 6, List.of()), shares.get(0), to));
-        samples.put(
-                "BranchEnded",
-                new BranchEnded(new EndBranch(arrival, open.id(), 7, true), shares, postings));
+                "BranchPaid", new BranchPaid(new PayBranch(arrival, open.id(), 7, 5, 6, List.of()), shares.get(0), to));
+        samples.put("BranchEnded", new BranchEnded(new EndBranch(arrival, open.id(), 7, true), shares, postings));
         return samples;
     }
 
@@ -140,35 +123,27 @@ public final class HoldSamples {
         CaptureAcross across = new CaptureAcross(capture, 1, 3);
         HoldGroup group = across.group();
         List<Owed> owed = List.of(new Owed(1, 0x51, 0x99));
-        LegsReserved reserved =
-                new LegsReserved(List.of(from), List.of(hold), List.of(hold.id()), owed);
-        LegsApplied applied =
-                new LegsApplied(
-                        List.of(from),
-                        List.of(Share.given(1, order, 3)),
-                        List.of(new LegsApplied.HoldChange(hold, Hold.Status.HELD, true, 5, 6)));
+        LegsReserved reserved = new LegsReserved(List.of(from), List.of(hold), List.of(hold.id()), owed);
+        LegsApplied applied = new LegsApplied(
+                List.of(from),
+                List.of(Share.given(1, order, 3)),
+                List.of(new LegsApplied.HoldChange(hold, Hold.Status.HELD, true, 5, 6)));
         FailedLeg failure = new FailedLeg(1, new Denial(WalletRejection.HOLD_EXPIRED, 0));
         Arrival arrival = new Arrival(0x301, 0x42);
         GroupPart.Id id = new GroupPart.Id(1, 2, 3, true);
         GroupPart part = new GroupPart(id, across.id(), 7, group.id(), group.legs(), 0x65);
         OpenGroup.Step step = new OpenGroup.Step(OpenGroup.Kind.TRIED, 3, 0x61, 0x62);
-        HearPart hear =
-                new HearPart(arrival, across.id(), id, step, Optional.of(failure), owed, 0x63);
+        HearPart hear = new HearPart(arrival, across.id(), id, step, Optional.of(failure), owed, 0x63);
         Optional<OpenHoldGroup.Capture> single =
-                Optional.of(
-                        new OpenHoldGroup.Capture(
-                                OpenHoldGroup.Wish.of(capture), 0x71, 0x72, 0x73));
-        OpenHoldGroup open =
-                OpenHoldGroup.of(across.id(), group, order, single, owed, new Moment(1, 2, 3))
-                        .heard(hear);
+                Optional.of(new OpenHoldGroup.Capture(OpenHoldGroup.Wish.of(capture), 0x71, 0x72, 0x73));
+        OpenHoldGroup open = OpenHoldGroup.of(across.id(), group, order, single, owed, new Moment(1, 2, 3))
+                .heard(hear);
         Map<String, Event<Wallets>> samples = new LinkedHashMap<>();
         samples.put("HoldGroupMoved", new HoldGroupEvent.HoldGroupMoved(group, applied));
         samples.put("HoldGroupRefused", new HoldGroupEvent.HoldGroupRefused(group, failure));
         samples.put("HoldGroupBegun", new HoldGroupEvent.HoldGroupBegun(group, order, reserved));
         samples.put("HoldGroupEnded", new HoldGroupEvent.HoldGroupEnded(hear, open));
-        samples.put(
-                "PartTried",
-                new PartTried(new TryPart(arrival, part), Optional.of(failure), reserved));
+        samples.put("PartTried", new PartTried(new TryPart(arrival, part), Optional.of(failure), reserved));
         samples.put("PartEnded", new PartEnded(new EndPart(arrival, id, true), applied));
         samples.put("PartHeard", new PartHeard(hear));
         samples.put("CaptureBegun", new CaptureEvent.CaptureBegun(across, order, 0x71, reserved));
@@ -177,8 +152,7 @@ public final class HoldSamples {
     }
 
     private static Map<String, Event<Wallets>> stripes() {
-        OpenAccount opening =
-                new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, Metadata.NONE);
+        OpenAccount opening = new OpenAccount(7, "bank", 0x99, AccountKind.EXTERNAL, 0, Metadata.NONE);
         Stripe stripe = new Stripe(Wallets.name(7, "bank"), 0x33, 1, 4, 0x34);
         Arrival arrival = new Arrival(0x301, 0x42);
         Balances balances = new Balances(AccountState.OPEN, 0, 0x12, 0x13, 0x14, 5);
@@ -189,50 +163,37 @@ public final class HoldSamples {
                 new StripingEvent.StripesOrdered(0x33, AccountState.FROZEN, true),
                 "StripeSynced",
                 new StripingEvent.StripeSynced(
-                        new StripingCommand.SyncStripe(
-                                arrival, stripe, opening, AccountState.FROZEN, true),
-                        0x35),
+                        new StripingCommand.SyncStripe(arrival, stripe, opening, AccountState.FROZEN, true), 0x35),
                 "StripeReported",
-                new StripingEvent.StripeReported(
-                        new StripingCommand.ReportStripe(arrival, stripe.name(), balances)));
+                new StripingEvent.StripeReported(new StripingCommand.ReportStripe(arrival, stripe.name(), balances)));
     }
 
     /** The events whose layouts format 3 has extended. */
     public static Map<String, Event<Wallets>> withDetails() {
         CommandId id = CommandId.of("c-1");
-        Note note =
-                new Note(
-                                "tea",
-                                Metadata.NONE,
-                                Optional.of(
-                                        new Note.Original(
-                                                id, 0x31, true, Optional.of(new Id128(1, 2)))))
-                        .dated(Optional.of(LocalDate.of(2026, 1, 31)))
-                        .paidBy("h-1");
+        Note note = new Note(
+                        "tea",
+                        Metadata.NONE,
+                        Optional.of(new Note.Original(id, 0x31, true, Optional.of(new Id128(1, 2)))))
+                .dated(Optional.of(LocalDate.of(2026, 1, 31)))
+                .paidBy("h-1");
         Transfer paid = Transfer.of(id, 7, "alice", "bob", 0x32, 0x33);
         Share share = Share.taken(3, paid, 4).with(note);
-        HoldLeg leg =
-                new HoldLeg(
-                                1,
-                                HoldLeg.Op.CAPTURE,
-                                new HoldLeg.Side("alice", 1),
-                                new HoldLeg.Side("", 1),
-                                0,
-                                0,
-                                new HoldLeg.Terms(id, 0, "", true))
-                        .with(note)
-                        .with(new HoldLeg.Funding(new HoldLeg.Side("bob", 2), 0x34, 0x35, true));
+        HoldLeg leg = new HoldLeg(
+                        1,
+                        HoldLeg.Op.CAPTURE,
+                        new HoldLeg.Side("alice", 1),
+                        new HoldLeg.Side("", 1),
+                        0,
+                        0,
+                        new HoldLeg.Terms(id, 0, "", true))
+                .with(note)
+                .with(new HoldLeg.Funding(new HoldLeg.Side("bob", 2), 0x34, 0x35, true));
         Denial denial = new Denial(WalletRejection.HOLD_IN_USE, 0);
         return Map.of(
                 "BranchPaid-details",
                         new BranchPaid(
-                                new PayBranch(
-                                        new Arrival(8, 9),
-                                        OpenGroup.Id.of(paid),
-                                        7,
-                                        5,
-                                        6,
-                                        List.of(share)),
+                                new PayBranch(new Arrival(8, 9), OpenGroup.Id.of(paid), 7, 5, 6, List.of(share)),
                                 share.with(Note.NONE),
                                 new Posting(1, 2, 3, 4, 5, 0, Skips.NONE)),
                 "HoldGroupRefused-details",
@@ -241,13 +202,7 @@ public final class HoldSamples {
                 "CaptureRefused-details",
                         new HoldEvent.CaptureRefused(
                                 new HoldCommand.CaptureHold(
-                                        new HoldCommand.Target(7, "alice", id),
-                                        id,
-                                        "bob",
-                                        "1",
-                                        false,
-                                        true,
-                                        note),
+                                        new HoldCommand.Target(7, "alice", id), id, "bob", "1", false, true, note),
                                 Hold.of(paid, 0, new Moment(1, 1, 1)),
                                 denial));
     }

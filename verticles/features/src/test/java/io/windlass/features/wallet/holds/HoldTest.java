@@ -82,9 +82,7 @@ class HoldTest {
     void onlyTheReceiverOfAHoldGetsTheMoney() {
         wallet.openCustomer("other");
         wallet.hold("h-1", "alice", "shop", "7.00", HOUR);
-        assertStarts(
-                "hold-for-another-account",
-                wallet.onHold(CAPTURE, "h-1", "alice", "c-1", "to_account", "other"));
+        assertStarts("hold-for-another-account", wallet.onHold(CAPTURE, "h-1", "alice", "c-1", "to_account", "other"));
     }
 
     /** T14: a freeze does not stop the capture of a hold. */
@@ -135,15 +133,12 @@ class HoldTest {
         wallet.hold("h-1", "alice", "shop", "7.00", 1);
         HoldCommand.Target target = new HoldCommand.Target(0, "alice", id("h-1"));
         long end = Holds.of(wallet.state()).find(target.key()).orElseThrow().expiresAtNanos();
-        HoldCommand capture =
-                new HoldCommand.CaptureHold(target, id("c"), "", "", false, false, Note.NONE);
+        HoldCommand capture = new HoldCommand.CaptureHold(target, id("c"), "", "", false, false, Note.NONE);
         for (long time = end - 1; time <= end + 1; time++) {
             Moment now = new Moment(1, wallet.logged() + 1L, time);
             assertEquals(time < end, capture.decide(wallet.state(), now) instanceof Outcome.Logged);
             assertEquals(
-                    time >= end,
-                    new ExpireHold(target.key()).decide(wallet.state(), now)
-                            instanceof Outcome.Logged);
+                    time >= end, new ExpireHold(target.key()).decide(wallet.state(), now) instanceof Outcome.Logged);
         }
 
         wallet.live().pass(Duration.ofSeconds(1).toNanos());
@@ -193,9 +188,7 @@ class HoldTest {
         wallet.hold("h-2", "alice", "shop", "5.00", HOUR);
         String first = wallet.onHold(CAPTURE, "h-1", "alice", "c-1", AMOUNT, "1.00");
         assertEquals(first, wallet.onHold(CAPTURE, "h-1", "alice", "c-1", AMOUNT, "1.0"));
-        has(
-                wallet.onHold(CAPTURE, "h-1", "alice", "c-1", AMOUNT, "2.00"),
-                "\"differs\":[\"amount\"]");
+        has(wallet.onHold(CAPTURE, "h-1", "alice", "c-1", AMOUNT, "2.00"), "\"differs\":[\"amount\"]");
         has(wallet.onHold(VOID, "h-1", "alice", "c-1"), "\"differs\":[\"operation\"]");
         assertStarts("DONE", wallet.onHold(CAPTURE, "h-2", "alice", "c-1", AMOUNT, "2.00"));
         stands("shop", "3.00", "0.00", "7.00", "3.00");
@@ -297,8 +290,7 @@ class HoldTest {
         return CommandId.of(words);
     }
 
-    private void stands(
-            String account, String posted, String held, String incoming, String available) {
+    private void stands(String account, String posted, String held, String incoming, String available) {
         String found = wallet.account(account);
         has(found, "\"posted\":\"" + posted + "\",\"held\":\"" + held + "\"");
         has(found, "\"incoming\":\"" + incoming + "\",\"available\":\"" + available + "\"");

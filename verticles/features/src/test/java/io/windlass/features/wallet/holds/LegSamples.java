@@ -27,8 +27,7 @@ public final class LegSamples {
     }
 
     private static Map<String, Object> leg(String op, String id, String from, Object... more) {
-        Map<String, Object> leg =
-                new HashMap<>(Map.of("op", op, "hold_id", id, "from_account", from));
+        Map<String, Object> leg = new HashMap<>(Map.of("op", op, "hold_id", id, "from_account", from));
         for (int i = 0; i < more.length; i += 2) {
             leg.put((String) more[i], more[i + 1]);
         }

@@ -56,7 +56,8 @@ class ReservationLimitsTest {
     @Test
     void aCaptureCannotTakeTheIdThatMarksTheEndOfItsHold() {
         wallet.hold("h", RICH, NEAR, "2.00");
-        String marker = CommandId.of(Hold.Id.of(0, RICH, CommandId.of("h")).scope()).words();
+        String marker =
+                CommandId.of(Hold.Id.of(0, RICH, CommandId.of("h")).scope()).words();
 
         String refused = wallet.onHold("capture", "h", RICH, marker, "amount", "1.00");
 

@@ -17,9 +17,7 @@ class AccountRowTest {
         WalletAccount before = anyAccount(version);
         WalletAccount after = before.after(before.standing().nextPosted(-77), 4_711);
 
-        assertEquals(
-                after.row(),
-                changed(AccountRow.ROWS, before.row(), AccountRow.posting(-77, 4_711)));
+        assertEquals(after.row(), changed(AccountRow.ROWS, before.row(), AccountRow.posting(-77, 4_711)));
         RowChange linking = AccountDetail.linking(Skips.levels(version + 1), 4_711);
         assertEquals(after.detail(), changed(AccountDetail.ROWS, before.detail(), linking));
     }
@@ -42,25 +40,23 @@ class AccountRowTest {
 
     private static WalletAccount anyAccount(long version) {
         Random random = new Random(version);
-        AccountProfile profile =
-                new AccountProfile(
-                        random.nextLong(),
-                        new Id128(random.nextLong(), random.nextLong()),
-                        random.nextInt(),
-                        random.nextInt(1 << 16),
-                        AccountKind.CUSTOMER,
-                        random.nextLong(),
-                        random.nextLong(),
-                        random.nextLong(),
-                        random.nextLong());
-        Balances standing =
-                new Balances(
-                        AccountState.FROZEN_CREDIT,
-                        random.nextLong(),
-                        random.nextLong(),
-                        random.nextLong(),
-                        random.nextLong(),
-                        version);
+        AccountProfile profile = new AccountProfile(
+                random.nextLong(),
+                new Id128(random.nextLong(), random.nextLong()),
+                random.nextInt(),
+                random.nextInt(1 << 16),
+                AccountKind.CUSTOMER,
+                random.nextLong(),
+                random.nextLong(),
+                random.nextLong(),
+                random.nextLong());
+        Balances standing = new Balances(
+                AccountState.FROZEN_CREDIT,
+                random.nextLong(),
+                random.nextLong(),
+                random.nextLong(),
+                random.nextLong(),
+                version);
         Skips skips = new Skips(random.nextLong(), random.nextLong(), random.nextLong());
         return new WalletAccount(profile, standing, random.nextLong(), skips);
     }

@@ -109,9 +109,7 @@ class ReversalTest {
         wallet.submit(across("r-3"));
         wallet.carry();
         has(wallet.account("alice"), "\"posted\":\"10.00\"");
-        has(
-                wallet.findTransfer("t-1", "alice"),
-                "\"reversals\":[{\"transaction_id\":\"r-3\",\"amount\":\"8.00\"}]");
+        has(wallet.findTransfer("t-1", "alice"), "\"reversals\":[{\"transaction_id\":\"r-3\",\"amount\":\"8.00\"}]");
     }
 
     @Test
@@ -121,9 +119,7 @@ class ReversalTest {
         assertStarts("DONE", first);
         assertEquals(first, rent("rent of June", metadata));
         has(rent("rent of July", Map.of()), "\"differs\":[\"description\",\"metadata\"]");
-        has(
-                wallet.findTransfer("t-2", "alice"),
-                "\"description\":\"rent of June\",\"metadata\":{\"invoice\":\"17\"}");
+        has(wallet.findTransfer("t-2", "alice"), "\"description\":\"rent of June\",\"metadata\":{\"invoice\":\"17\"}");
         has(wallet.transfer("t-2", "alice", "shop", "1.00"), "\"description\"");
     }
 
@@ -161,9 +157,8 @@ class ReversalTest {
     private TransferAcross across(String id) {
         int dollar = wallet.state().findCurrency("USD").orElseThrow().number();
         Note.Original original = new Note.Original(CommandId.of("t-1"), 800, true);
-        Transfer transfer =
-                Transfer.of(CommandId.of(id), 0, "shop", "alice", 0, dollar)
-                        .with(new Note("", Metadata.NONE, Optional.of(original)));
+        Transfer transfer = Transfer.of(CommandId.of(id), 0, "shop", "alice", 0, dollar)
+                .with(new Note("", Metadata.NONE, Optional.of(original)));
         return new TransferAcross(transfer, HERE, true);
     }
 

@@ -27,50 +27,38 @@ class WalletIdempotencyTest {
         OUTCOMES.put("DONE", w -> w.withCustomers("10", "alice", "bob"));
         OUTCOMES.put("source-not-found", w -> w.withCustomers("0", "bob"));
         OUTCOMES.put("destination-not-found", w -> w.withCustomers("0", "alice"));
-        OUTCOMES.put(
-                "source-closed", w -> w.withCustomers("0", "alice", "bob").act("alice", "close"));
+        OUTCOMES.put("source-closed", w -> w.withCustomers("0", "alice", "bob").act("alice", "close"));
         OUTCOMES.put(
                 "source-frozen",
-                w ->
-                        w.withCustomers("10", "alice", "bob")
-                                .act("alice", "freeze", "direction", "both"));
+                w -> w.withCustomers("10", "alice", "bob").act("alice", "freeze", "direction", "both"));
         OUTCOMES.put(
-                "destination-closed",
-                w -> w.withCustomers("0", "alice", "bob").act("bob", "close"));
+                "destination-closed", w -> w.withCustomers("0", "alice", "bob").act("bob", "close"));
         OUTCOMES.put(
                 "destination-frozen",
-                w ->
-                        w.withCustomers("10", "alice", "bob")
-                                .act("bob", "freeze", "direction", "both"));
-        OUTCOMES.put(
-                "currency-mismatch",
-                w -> w.withCustomers("10", "alice").open("bob", "customer", "EUR"));
+                w -> w.withCustomers("10", "alice", "bob").act("bob", "freeze", "direction", "both"));
+        OUTCOMES.put("currency-mismatch", w -> w.withCustomers("10", "alice").open("bob", "customer", "EUR"));
         OUTCOMES.put("insufficient-funds", w -> w.withCustomers("0", "alice", "bob"));
-        OUTCOMES.put(
-                "balance-overflow",
-                w -> {
-                    w.withCustomers("10", "alice").openCustomer("bob");
-                    w.open("second", "external", "USD");
-                    w.transfer("fill", "second", "bob", MAX);
-                });
+        OUTCOMES.put("balance-overflow", w -> {
+            w.withCustomers("10", "alice").openCustomer("bob");
+            w.open("second", "external", "USD");
+            w.transfer("fill", "second", "bob", MAX);
+        });
     }
 
     /** T45. */
     @Test
     void matrixKnowsEveryFinalRefusal() {
-        List<String> codes =
-                Stream.of(WalletRejection.values())
-                        .filter(WalletRejection::isFinal)
-                        .filter(no -> no.compareTo(WalletRejection.BALANCE_OVERFLOW) <= 0)
-                        .map(WalletRejection::code)
-                        .toList();
+        List<String> codes = Stream.of(WalletRejection.values())
+                .filter(WalletRejection::isFinal)
+                .filter(no -> no.compareTo(WalletRejection.BALANCE_OVERFLOW) <= 0)
+                .map(WalletRejection::code)
+                .toList();
         assertTrue(OUTCOMES.keySet().containsAll(codes));
     }
 
     @TestFactory
     Stream<DynamicTest> sameBodyGetsTheFirstAnswerAndAnotherBodyAMismatch() {
-        return OUTCOMES.keySet().stream()
-                .map(name -> DynamicTest.dynamicTest(name, () -> repeat(name)));
+        return OUTCOMES.keySet().stream().map(name -> DynamicTest.dynamicTest(name, () -> repeat(name)));
     }
 
     private static void repeat(String outcome) {
@@ -83,9 +71,7 @@ class WalletIdempotencyTest {
         assertMismatch(wallet.transfer("t-1", "alice", "bob", "2"), "\"amount\"", logged);
         assertMismatch(wallet.transfer("t-1", "alice", "carol", "1"), "\"to_account\"", logged);
         assertMismatch(
-                wallet.transfer("t-1", "alice", "carol", "3", "EUR"),
-                "\"to_account\",\"amount\",\"currency\"",
-                logged);
+                wallet.transfer("t-1", "alice", "carol", "3", "EUR"), "\"to_account\",\"amount\",\"currency\"", logged);
         assertEquals(logged, wallet.logged(), "a repeated id was logged");
         assertEquals(first, wallet.transfer("t-1", "alice", "bob", "1"));
     }
@@ -157,13 +143,11 @@ class WalletIdempotencyTest {
     @Test
     void uuidCountsByValueAndIsToldInLowerCase() {
         wallet.withCustomers("10", "alice", "bob");
-        String first =
-                wallet.transfer(UUID.toUpperCase(java.util.Locale.ROOT), "alice", "bob", "1");
+        String first = wallet.transfer(UUID.toUpperCase(java.util.Locale.ROOT), "alice", "bob", "1");
         assertTrue(first.contains("\"transaction_id\":\"" + UUID + "\""), first);
         assertEquals(first, wallet.transfer(UUID, "alice", "bob", "1"));
         Transferred event = (Transferred) wallet.lastEvent();
-        assertEquals(
-                new CommandId(new Id128(0x0190163d8694739bL, 0xaea5966c26f8ad91L), ""), event.id());
+        assertEquals(new CommandId(new Id128(0x0190163d8694739bL, 0xaea5966c26f8ad91L), ""), event.id());
     }
 
     @Test
@@ -180,9 +164,7 @@ class WalletIdempotencyTest {
         wallet.withCustomers("10", "alice", "bob");
         int logged = wallet.logged();
         long dayAhead = 1_800_000_000_000L + 86_400_000L;
-        assertEquals(
-                "id-in-future transaction_id",
-                wallet.transfer(timed(dayAhead + 1_000), "alice", "bob", "1"));
+        assertEquals("id-in-future transaction_id", wallet.transfer(timed(dayAhead + 1_000), "alice", "bob", "1"));
         assertEquals(logged, wallet.logged());
         assertTrue(wallet.transfer(timed(dayAhead), "alice", "bob", "1").startsWith("DONE"));
     }

@@ -12,12 +12,11 @@ import org.junit.jupiter.api.TestFactory;
 
 class WalletTransferTest {
     private static final String MAX = "92233720368547758.07";
-    private static final List<String> ORDER =
-            Stream.of(WalletRejection.values())
-                    .filter(WalletRejection::isFinal)
-                    .filter(no -> no.compareTo(WalletRejection.BALANCE_OVERFLOW) <= 0)
-                    .map(WalletRejection::code)
-                    .toList();
+    private static final List<String> ORDER = Stream.of(WalletRejection.values())
+            .filter(WalletRejection::isFinal)
+            .filter(no -> no.compareTo(WalletRejection.BALANCE_OVERFLOW) <= 0)
+            .map(WalletRejection::code)
+            .toList();
     private final WalletFixture wallet = new WalletFixture();
 
     @Test
@@ -120,9 +119,7 @@ class WalletTransferTest {
         assertTrue(wallet.transfer("2", "bank", "alice", "0.01").startsWith("balance-overflow"));
         wallet.openCustomer("bob");
         assertTrue(wallet.transfer("3", "bank", "bob", "0.01").startsWith("balance-overflow"));
-        assertTrue(
-                wallet.act("alice", "limit", "overdraft_limit", "0.01")
-                        .startsWith("invalid-state-transition"));
+        assertTrue(wallet.act("alice", "limit", "overdraft_limit", "0.01").startsWith("invalid-state-transition"));
         assertTrue(wallet.transfer("4", "alice", "bank", MAX).startsWith("DONE"));
         wallet.act("alice", "limit", "overdraft_limit", MAX);
         assertTrue(wallet.transfer("5", "bank", "alice", "0.01").startsWith("balance-overflow"));
@@ -134,16 +131,13 @@ class WalletTransferTest {
     void fieldsAreReadInOrderAndAmountsLiterally() {
         wallet.withCustomers("0", "alice");
         assertEquals("same-account to_account", wallet.transfer("t", "bank", "bank", "1"));
-        assertEquals(
-                "unknown-currency currency", wallet.transfer("t", "bank", "alice", "1", "QQQ"));
+        assertEquals("unknown-currency currency", wallet.transfer("t", "bank", "alice", "1", "QQQ"));
         for (String bad : List.of("", "-1", "01", "1.", ".5", "1e3", " 1", "+1", "1.0000000000")) {
             assertEquals("amount-format amount", wallet.transfer("t", "bank", "alice", bad));
         }
         assertEquals("amount-scale amount", wallet.transfer("t", "bank", "alice", "1.000"));
         assertEquals("amount-not-positive amount", wallet.transfer("t", "bank", "alice", "0.00"));
-        assertEquals(
-                "amount-out-of-range amount",
-                wallet.transfer("t", "bank", "alice", "92233720368547758.08"));
+        assertEquals("amount-out-of-range amount", wallet.transfer("t", "bank", "alice", "92233720368547758.08"));
         assertEquals("invalid-id transaction_id", wallet.transfer("a\tb", "bank", "alice", "1"));
         assertEquals("invalid-id from_account", wallet.transfer("t", "\nbank", "alice", "1"));
         assertEquals(
@@ -184,7 +178,6 @@ class WalletTransferTest {
     }
 
     private String lookUp(String id, String from) {
-        return wallet.call(
-                "GET /v1/transfers/{transaction_id}", "transaction_id", id, "from_account", from);
+        return wallet.call("GET /v1/transfers/{transaction_id}", "transaction_id", id, "from_account", from);
     }
 }

@@ -61,11 +61,7 @@ class WalletOrdersTest {
         order("t-3", "alice", HERE);
         order("t-4", "nobody", HERE);
         assertEquals(
-                List.of(
-                        "s-t-1 done",
-                        "s-t-2 done",
-                        "s-t-3 insufficient-funds 0",
-                        "s-t-4 source-not-found 0"),
+                List.of("s-t-1 done", "s-t-2 done", "s-t-3 insufficient-funds 0", "s-t-4 source-not-found 0"),
                 outcomes());
     }
 
@@ -83,23 +79,21 @@ class WalletOrdersTest {
         assertEquals(List.of(), outcomes());
         assertTrue(wallet.account("alice").contains("\"held\":\"5.00\""));
         Transfer transfer = transfer("t-1", "alice");
-        wallet.submit(
-                new EndTransfer(
-                        new Arrival(ChannelAddress.of(ELSEWHERE, Crossings.SYSTEM), 1),
-                        transfer.from().name(),
-                        transfer.id().value(),
-                        Optional.of(WalletRejection.DESTINATION_FROZEN),
-                        0,
-                        1,
-                        1));
+        wallet.submit(new EndTransfer(
+                new Arrival(ChannelAddress.of(ELSEWHERE, Crossings.SYSTEM), 1),
+                transfer.from().name(),
+                transfer.id().value(),
+                Optional.of(WalletRejection.DESTINATION_FROZEN),
+                0,
+                1,
+                1));
         assertEquals(List.of("s-t-1 destination-frozen 0"), outcomes());
         assertTrue(wallet.account("alice").contains("\"available\":\"10.00\""));
     }
 
     @Test
     void anOrderedAccountIsOpenedOnce() {
-        OpenAccount opening =
-                new OpenAccount(0, "hotel:h1", dollar, AccountKind.SYSTEM, 0, Metadata.NONE);
+        OpenAccount opening = new OpenAccount(0, "hotel:h1", dollar, AccountKind.SYSTEM, 0, Metadata.NONE);
         wallet.submit(new OrderAccount(next(), opening));
         wallet.submit(new OrderAccount(next(), opening));
         assertTrue(wallet.account("hotel:h1").contains("\"kind\":\"system\""));
@@ -108,8 +102,7 @@ class WalletOrdersTest {
     }
 
     private OrderTransfer order(String id, String from, int partition) {
-        OrderTransfer order =
-                new OrderTransfer(next(), ANSWER, "s-" + id, transfer(id, from), partition);
+        OrderTransfer order = new OrderTransfer(next(), ANSWER, "s-" + id, transfer(id, from), partition);
         wallet.submit(order);
         return order;
     }
@@ -130,7 +123,8 @@ class WalletOrdersTest {
     private static String words(byte[] message) {
         Source source = new Source(message);
         assertEquals(ANSWER, source.u16());
-        assertEquals(ChannelAddress.of(HERE, Crossings.SYSTEM), Arrival.read(source).from());
+        assertEquals(
+                ChannelAddress.of(HERE, Crossings.SYSTEM), Arrival.read(source).from());
         TransferOutcome outcome = TransferOutcome.read(source);
         assertEquals(0, source.remaining());
         return outcome.subject()

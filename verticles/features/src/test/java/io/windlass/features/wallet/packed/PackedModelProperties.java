@@ -82,10 +82,7 @@ class PackedModelProperties {
     }
 
     private void open(String name) {
-        wallet.open(
-                name,
-                name.equals("bank") ? "external" : "customer",
-                name.equals("eva") ? "EUR" : "USD");
+        wallet.open(name, name.equals("bank") ? "external" : "customer", name.equals("eva") ? "EUR" : "USD");
         AccountProfile profile = live.decided().find(0, name).orElseThrow().profile();
         handles.put(name, profile.handle());
         decided.open(name, profile.currency(), !name.equals("bank"), wallet.logged());
@@ -154,13 +151,7 @@ class PackedModelProperties {
 
     private void submit(Order order) {
         live.submit(
-                Transfer.of(
-                        CommandId.of(id(order)),
-                        0,
-                        order.from(),
-                        order.to(),
-                        order.amount(),
-                        order.currency()));
+                Transfer.of(CommandId.of(id(order)), 0, order.from(), order.to(), order.amount(), order.currency()));
         decide(order);
     }
 
@@ -219,10 +210,7 @@ class PackedModelProperties {
             assertEquals(purse.version(), account.standing().version(), name);
             assertEquals(purse.last(), account.lastSequence(), name);
         }
-        BigInteger sum =
-                model.purses().values().stream()
-                        .map(Purse::balance)
-                        .reduce(BigInteger.ZERO, BigInteger::add);
+        BigInteger sum = model.purses().values().stream().map(Purse::balance).reduce(BigInteger.ZERO, BigInteger::add);
         assertEquals(BigInteger.ZERO, sum);
         for (Order order : orders) {
             Optional<Long> expected =
@@ -239,11 +227,10 @@ class PackedModelProperties {
         Tables tables = new Tables(feature.tables());
         Wallets state = feature.state(tables.committed());
         for (LiveRun.Entry entry : live.log().subList(0, committed.events)) {
-            var type =
-                    feature.events().stream()
-                            .filter(one -> one.number() == entry.type())
-                            .findFirst()
-                            .orElseThrow();
+            var type = feature.events().stream()
+                    .filter(one -> one.number() == entry.type())
+                    .findFirst()
+                    .orElseThrow();
             if (!feature.replay(type, new Source(entry.bytes()), state, entry.moment())) {
                 live.event(entry).evolve(state, entry.moment());
             }

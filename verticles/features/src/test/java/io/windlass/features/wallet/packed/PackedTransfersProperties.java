@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** A packed transfer comes to the same event, byte by byte, and the same code as a record does. */
 class PackedTransfersProperties {
-    private static final List<String> NAMES =
-            List.of("bank", "alice", "bob", "eva", "frozen", "closed");
+    private static final List<String> NAMES = List.of("bank", "alice", "bob", "eva", "frozen", "closed");
     private static final int STEPS = 150;
     private static final long HANDLE_OF_NOBODY = 4_711L << 12;
 
@@ -61,16 +60,15 @@ class PackedTransfersProperties {
             codes.addAll(one.codes);
             replays += one.replays;
         }
-        List<WalletRejection> reached =
-                List.of(
-                        WalletRejection.SOURCE_CLOSED,
-                        WalletRejection.SOURCE_FROZEN,
-                        WalletRejection.DESTINATION_CLOSED,
-                        WalletRejection.DESTINATION_FROZEN,
-                        WalletRejection.CURRENCY_MISMATCH,
-                        WalletRejection.INSUFFICIENT_FUNDS,
-                        WalletRejection.BALANCE_OVERFLOW,
-                        WalletRejection.IDEMPOTENCY_MISMATCH);
+        List<WalletRejection> reached = List.of(
+                WalletRejection.SOURCE_CLOSED,
+                WalletRejection.SOURCE_FROZEN,
+                WalletRejection.DESTINATION_CLOSED,
+                WalletRejection.DESTINATION_FROZEN,
+                WalletRejection.CURRENCY_MISMATCH,
+                WalletRejection.INSUFFICIENT_FUNDS,
+                WalletRejection.BALANCE_OVERFLOW,
+                WalletRejection.IDEMPOTENCY_MISMATCH);
         Set<Integer> expected = new TreeSet<>(MalformedCodes.all().values());
         reached.forEach(rejection -> expected.add(rejection.number()));
         expected.add(0);
@@ -84,16 +82,10 @@ class PackedTransfersProperties {
         wallet.openCustomer("closed");
         wallet.act("frozen", "freeze", "direction", "both", "reason", "lost card");
         wallet.act("closed", "close");
-        handles =
-                NAMES.stream()
-                        .mapToLong(
-                                name ->
-                                        wallet.state()
-                                                .find(0, name)
-                                                .orElseThrow()
-                                                .profile()
-                                                .handle())
-                        .toArray();
+        handles = NAMES.stream()
+                .mapToLong(name ->
+                        wallet.state().find(0, name).orElseThrow().profile().handle())
+                .toArray();
         for (int i = 0; i < STEPS; i++) {
             step(random);
         }
@@ -108,9 +100,7 @@ class PackedTransfersProperties {
     private Order draw(Random random) {
         boolean isFuture = random.nextInt(20) == 0;
         return new Order(
-                isFuture
-                        ? new Id128(0x7FFF_FFFF_FFFF_7000L, 1L << 63)
-                        : new Id128(1, random.nextInt(STEPS)),
+                isFuture ? new Id128(0x7FFF_FFFF_FFFF_7000L, 1L << 63) : new Id128(1, random.nextInt(STEPS)),
                 random.nextInt(NAMES.size() + 1),
                 random.nextInt(NAMES.size() + 1),
                 switch (random.nextInt(8)) {
@@ -143,14 +133,8 @@ class PackedTransfersProperties {
             codes.add(code(packed));
             return;
         }
-        Transfer record =
-                Transfer.of(
-                        CommandId.of(order.id),
-                        0,
-                        NAMES.get(order.from),
-                        NAMES.get(order.to),
-                        order.amount,
-                        order.currency);
+        Transfer record = Transfer.of(
+                CommandId.of(order.id), 0, NAMES.get(order.from), NAMES.get(order.to), order.amount, order.currency);
         assertEquals(record, ((Read.Good<Command<Wallets>>) read).value());
         compare(record, packed, open(reads, bytes));
     }
@@ -170,7 +154,8 @@ class PackedTransfersProperties {
             assertArrayEquals(asRecord.results(), packed.results());
         } else {
             assertFalse(usual.isPresent(), () -> "usual: " + record);
-            int code = answer instanceof Rejected rejected ? rejected.rejection().number() : 0;
+            int code =
+                    answer instanceof Rejected rejected ? rejected.rejection().number() : 0;
             assertTrue(answer instanceof Malformed || code == code(asRecord));
             replays += code == 0 && !(answer instanceof Malformed) ? 1 : 0;
         }
@@ -231,7 +216,6 @@ class PackedTransfersProperties {
     }
 
     private static int code(Packed<Wallets> packed) {
-        return ByteBuffer.wrap(packed.results()).order(ByteOrder.LITTLE_ENDIAN).getShort(4)
-                & 0xFFFF;
+        return ByteBuffer.wrap(packed.results()).order(ByteOrder.LITTLE_ENDIAN).getShort(4) & 0xFFFF;
     }
 }

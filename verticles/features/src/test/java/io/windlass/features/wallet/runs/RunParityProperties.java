@@ -23,11 +23,10 @@ import java.util.regex.Pattern;
 class RunParityProperties {
     private static final int STEPS = 100;
     private static final Pattern PLACE =
-            Pattern.compile(
-                    "\"(position|last_position|previous_position|"
-                            + "time|cut|at|opened_at)\":\"[^\"]*\"");
+            Pattern.compile("\"(position|last_position|previous_position|" + "time|cut|at|opened_at)\":\"[^\"]*\"");
 
-    private final PartitionedWallet old = new PartitionedWallet().crossInRuns(false).funded();
+    private final PartitionedWallet old =
+            new PartitionedWallet().crossInRuns(false).funded();
     private final PartitionedWallet runs = new PartitionedWallet().funded();
 
     @Seeds(10)
@@ -42,18 +41,13 @@ class RunParityProperties {
         assertTrue(hasSteps(runs));
         assertFalse(hasSteps(old));
         for (String types :
-                List.of(
-                        "transfer.*",
-                        "TransferReserved,GroupHeard",
-                        "CreditDecided,BranchTried,GroupEnded")) {
+                List.of("transfer.*", "TransferReserved,GroupHeard", "CreditDecided,BranchTried,GroupEnded")) {
             same(wallet -> wallet.call("GET /v1/events", Map.of("limit", "1000", "types", types)));
         }
         same(wallet -> wallet.call("GET /v1/events", Map.of("limit", "1000")));
         same(wallet -> wallet.call("GET /v1/transfers", Map.of("limit", "1000")));
-        same(
-                wallet ->
-                        wallet.call("GET /v1/audit/journal", Map.of("limit", "1000"))
-                                .replaceAll("\\(\\d+:\\d+\\)", ""));
+        same(wallet ->
+                wallet.call("GET /v1/audit/journal", Map.of("limit", "1000")).replaceAll("\\(\\d+:\\d+\\)", ""));
         for (String account : List.of(in(1), in(2), in(3), in(4))) {
             same(wallet -> wallet.read(account, "/statement", "limit", "1000"));
             same(wallet -> wallet.read(account, "/explain"));
@@ -70,22 +64,20 @@ class RunParityProperties {
         if (dice < 35) {
             String to = random.nextInt(10) == 0 ? in(there) + ":ghost" : in(there);
             String strategy = random.nextBoolean() ? "saga" : "tcc";
-            Object[] more =
-                    random.nextInt(3) == 0
-                            ? new Object[] {"strategy", strategy, "description", "rent"}
-                            : new Object[] {"strategy", strategy};
+            Object[] more = random.nextInt(3) == 0
+                    ? new Object[] {"strategy", strategy, "description", "rent"}
+                    : new Object[] {"strategy", strategy};
             same(wallet -> wallet.transfer(id, in(here), to, amount, more));
         } else if (dice < 48) {
-            Map<String, Object> fields =
-                    Map.of(
-                            "transfer_id",
-                            id,
-                            "from_account",
-                            in(here),
-                            "transaction_id",
-                            "r-" + random.nextInt(30),
-                            "amount",
-                            "1.00");
+            Map<String, Object> fields = Map.of(
+                    "transfer_id",
+                    id,
+                    "from_account",
+                    in(here),
+                    "transaction_id",
+                    "r-" + random.nextInt(30),
+                    "amount",
+                    "1.00");
             same(wallet -> wallet.call("POST /v1/transfers/{transfer_id}/reverse", fields));
         } else if (dice < 52) {
             same(wallet -> wallet.act(in(here), "freeze", "direction", "credit"));

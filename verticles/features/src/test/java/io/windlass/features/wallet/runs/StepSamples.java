@@ -19,8 +19,7 @@ public final class StepSamples {
     private static final Link LINK = new Link(1, 3, 0x21);
     private static final Optional<Posting> ACCOUNT =
             Optional.of(new Posting(0x33, 0x34, 0x35, 0x36, 0x37, 0, Skips.NONE));
-    private static final Voucher VOUCHER =
-            Voucher.of(Transfer.of(CommandId.of("t-1"), 7, "alice", "bob", 0x31, 0x99));
+    private static final Voucher VOUCHER = Voucher.of(Transfer.of(CommandId.of("t-1"), 7, "alice", "bob", 0x31, 0x99));
 
     private StepSamples() {}
 
@@ -39,10 +38,9 @@ public final class StepSamples {
     }
 
     private static SourceStepped atSource(Kind kind, int code, int count) {
-        List<Mark> marks =
-                LongStream.range(0, count)
-                        .mapToObj(i -> new Mark(0x50 + i, 0x60 + i, 0x70 + i))
-                        .toList();
+        List<Mark> marks = LongStream.range(0, count)
+                .mapToObj(i -> new Mark(0x50 + i, 0x60 + i, 0x70 + i))
+                .toList();
         return new SourceStepped(
                 kind,
                 code,
@@ -55,7 +53,6 @@ public final class StepSamples {
     }
 
     private static DestinationStepped atDestination(Demand demand, int code) {
-        return new DestinationStepped(
-                demand, code, LINK, code == 0 ? ACCOUNT : Optional.empty(), 0x51, 0x52, VOUCHER);
+        return new DestinationStepped(demand, code, LINK, code == 0 ? ACCOUNT : Optional.empty(), 0x51, 0x52, VOUCHER);
     }
 }

@@ -106,9 +106,7 @@ class OutageTest {
     /** T31, T32: a failure frees reservations, each once, and takes no posted money back. */
     @Test
     void aFailedStepIsCompensatedThoughTheReceiverHasSpentEverything() {
-        group(
-                LegSamples.transfer(in(1), in(2), "1.00"),
-                LegSamples.transfer(in(3), in(2), "11.00"));
+        group(LegSamples.transfer(in(1), in(2), "1.00"), LegSamples.transfer(in(3), in(2), "11.00"));
         wallet.carry(1, 2);
 
         has(wallet.transfer("more", in(2), "bank", "11.00"), "insufficient-funds");
@@ -125,10 +123,7 @@ class OutageTest {
 
         wallet.stands(in(1), "10.00", "4.00", "0.00");
         wallet.stands(in(2), "14.00", "0.00", "0.00");
-        has(
-                wallet.call(BOOKS, Map.of()),
-                "'balanced':true",
-                "'posted_customers':'44.00','in_transit':'-4.00'");
+        has(wallet.call(BOOKS, Map.of()), "'balanced':true", "'posted_customers':'44.00','in_transit':'-4.00'");
         has(wallet.transfer("twice", in(1), "bank", "6.01"), "insufficient-funds");
         rest("6.00", "14.00");
     }
@@ -152,9 +147,7 @@ class OutageTest {
     @Test
     void theLargestGroupMovesNothingUntilItsLastPartitionIsBack() {
         Object[] legs = new Object[64];
-        Arrays.setAll(
-                legs,
-                i -> LegSamples.transfer(in(1 + i % 4), in(1 + (i + 1) % 4), "0.0" + (1 + i % 4)));
+        Arrays.setAll(legs, i -> LegSamples.transfer(in(1 + i % 4), in(1 + (i + 1) % 4), "0.0" + (1 + i % 4)));
         group(legs);
 
         wallet.carryAll(4);
@@ -176,39 +169,19 @@ class OutageTest {
             repeat(amount -> wallet.transfer("saga" + to, in(1), to, amount));
             repeat(amount -> wallet.transfer("tcc" + to, in(1), to, amount, "strategy", "tcc"));
             repeat(amount -> wallet.hold("hold" + to, in(1), to, amount));
-            repeat(
-                    amount ->
-                            wallet.onHold(
-                                    "capture",
-                                    "open",
-                                    in(1),
-                                    to,
-                                    "to_account",
-                                    to,
-                                    "amount",
-                                    amount));
-            repeat(
-                    amount ->
-                            wallet.group(
-                                    "g" + to,
-                                    LegSamples.transfer(in(1), to, amount),
-                                    LegSamples.transfer(in(3), to, "1")));
-            repeat(
-                    amount ->
-                            wallet.group(
-                                    "h" + to,
-                                    LegSamples.transfer(in(1), to, amount),
-                                    LegSamples.hold(to, in(3), "1")));
+            repeat(amount -> wallet.onHold("capture", "open", in(1), to, "to_account", to, "amount", amount));
+            repeat(amount -> wallet.group(
+                    "g" + to, LegSamples.transfer(in(1), to, amount), LegSamples.transfer(in(3), to, "1")));
+            repeat(amount ->
+                    wallet.group("h" + to, LegSamples.transfer(in(1), to, amount), LegSamples.hold(to, in(3), "1")));
         }
-        repeat(
-                amount ->
-                        wallet.call(
-                                "POST /v1/transfers/{transfer_id}/reverse",
-                                Map.of("transfer_id", "paid", "from_account", in(1)),
-                                "transaction_id",
-                                "r",
-                                "amount",
-                                amount));
+        repeat(amount -> wallet.call(
+                "POST /v1/transfers/{transfer_id}/reverse",
+                Map.of("transfer_id", "paid", "from_account", in(1)),
+                "transaction_id",
+                "r",
+                "amount",
+                amount));
         wallet.stands(in(1), "6.60", "3.00", "0.00");
     }
 
@@ -230,13 +203,7 @@ class OutageTest {
             for (String expected : List.of("PENDING", "DONE")) {
                 for (int from = 1; from <= 3; from++) {
                     has(
-                            wallet.transfer(
-                                    "t-" + round,
-                                    in(from),
-                                    in(from % 3 + 1),
-                                    "10.00",
-                                    "strategy",
-                                    strategy),
+                            wallet.transfer("t-" + round, in(from), in(from % 3 + 1), "10.00", "strategy", strategy),
                             expected);
                 }
                 rest("10.00", "10.00", "10.00");
@@ -251,14 +218,13 @@ class OutageTest {
         LiveRun<Wallets> run = wallet.at(home("bank"));
         int dollar = run.decided().findCurrency("USD").orElseThrow().number();
         for (int i = 0; i < holds; i++) {
-            run.submit(
-                    new PlaceHold(
-                            Transfer.of(CommandId.of("h-" + i), 0, "bank", "", 1, dollar), 1));
+            run.submit(new PlaceHold(Transfer.of(CommandId.of("h-" + i), 0, "bank", "", 1, dollar), 1));
         }
         run.commitAll();
 
         for (int left = holds; left > 0; left -= 1_000) {
-            assertEquals(left, run.decided().find(0, "bank").orElseThrow().standing().held());
+            assertEquals(
+                    left, run.decided().find(0, "bank").orElseThrow().standing().held());
             wallet.pass(Duration.ofSeconds(1));
         }
         wallet.stands("bank", "-40.00", "0.00", "0.00");
@@ -270,9 +236,7 @@ class OutageTest {
         List<Object> legs = new ArrayList<>(List.of(LegSamples.transfer(in(1), in(2), "1.00")));
         legs.addAll(Collections.nCopies(63, LegSamples.transfer(far + "a", far + "b", "1.00")));
 
-        has(
-                wallet.call(GROUP, Map.of("transaction_id", "g".repeat(256), "legs", legs)),
-                "invalid-field legs");
+        has(wallet.call(GROUP, Map.of("transaction_id", "g".repeat(256), "legs", legs)), "invalid-field legs");
         has(wallet.call(GROUP, Map.of("transaction_id", "g", "legs", legs)), "PENDING");
         rest("10.00", "10.00");
     }

@@ -44,9 +44,7 @@ class GroupTest {
         posted("shop", "8.10");
         posted("taxes", "1.90");
         assertEquals(first, wallet.submit(group));
-        has(
-                wallet.submit(group(0, leg("alice", "shop", 1_000), leg("shop", "taxes", 191))),
-                "\"differs\":[\"legs\"]");
+        has(wallet.submit(group(0, leg("alice", "shop", 1_000), leg("shop", "taxes", 191))), "\"differs\":[\"legs\"]");
         has(wallet.transfer("g-1", "alice", "shop", "10.00"), "\"differs\":[\"operation\"]");
     }
 
@@ -76,9 +74,7 @@ class GroupTest {
         wallet.transfer("fund", "bank", "shop", "5.00");
         wallet.transfer("g-1", "shop", "taxes", "1.00");
         // then the group is made all the same
-        assertStarts(
-                "DONE",
-                wallet.submit(group(0, leg("alice", "shop", 100), leg("shop", "taxes", 50))));
+        assertStarts("DONE", wallet.submit(group(0, leg("alice", "shop", 100), leg("shop", "taxes", 50))));
         posted("taxes", "1.50");
     }
 
@@ -112,12 +108,7 @@ class GroupTest {
     }
 
     private String phases(String id) {
-        return wallet.call(
-                "GET /v1/transfers/{transaction_id}/phases",
-                "transaction_id",
-                id,
-                "from_account",
-                "alice");
+        return wallet.call("GET /v1/transfers/{transaction_id}/phases", "transaction_id", id, "from_account", "alice");
     }
 
     @Test
@@ -200,20 +191,23 @@ class GroupTest {
     /** T4, T5. */
     @Test
     void aCancelThatComesBeforeItsTryIsRemembered() {
-        OpenGroup.Id id = new OpenGroup.Id(Wallets.name(0, "alice"), CommandId.of("x").value());
+        OpenGroup.Id id =
+                new OpenGroup.Id(Wallets.name(0, "alice"), CommandId.of("x").value());
         wallet.submit(new EndBranch(new Arrival(SELF, 1), id, 0, false));
         Share share = Share.taken(0, leg("alice", "shop", 400).transfer(), Leg.HERE);
         wallet.submit(new TryBranch(new Arrival(SELF, 2), id, 0, List.of(share)));
         BranchTried late = (BranchTried) wallet.lastEvent();
         assertEquals(
-                WalletRejection.TRANSFER_CANCELLED, late.failure().orElseThrow().denial().why());
+                WalletRejection.TRANSFER_CANCELLED,
+                late.failure().orElseThrow().denial().why());
         rest("shop", "0.00");
     }
 
     /** T6. */
     @Test
     void aConfirmWithoutATryMovesNothing() {
-        OpenGroup.Id id = new OpenGroup.Id(Wallets.name(0, "alice"), CommandId.of("x").value());
+        OpenGroup.Id id =
+                new OpenGroup.Id(Wallets.name(0, "alice"), CommandId.of("x").value());
         int logged = wallet.logged();
         String answer = wallet.submit(new EndBranch(new Arrival(SELF, 1), id, 0, true));
         assertEquals("OVERLOADED", answer);
@@ -239,14 +233,15 @@ class GroupTest {
     private static GroupTransfer group(String id, int partition, List<Leg> legs) {
         // The first source is that of the coordinator, which the id counts for.
         return new GroupTransfer(
-                legs.stream().map(leg -> new Leg(named(id, leg.transfer()), 0, partition)).toList(),
+                legs.stream()
+                        .map(leg -> new Leg(named(id, leg.transfer()), 0, partition))
+                        .toList(),
                 true,
                 false);
     }
 
     private static Transfer named(String id, Transfer leg) {
-        return new Transfer(
-                CommandId.of(id), 0, leg.from(), leg.to(), leg.amount(), leg.currency());
+        return new Transfer(CommandId.of(id), 0, leg.from(), leg.to(), leg.amount(), leg.currency());
     }
 
     private Leg leg(String from, String to, long amount) {
@@ -264,9 +259,7 @@ class GroupTest {
 
     /** Fails if anything is reserved, or another sum is there. */
     private void rest(String account, String amount) {
-        has(
-                wallet.account(account),
-                "\"posted\":\"" + amount + "\",\"held\":\"0.00\",\"incoming\":\"0.00\"");
+        has(wallet.account(account), "\"posted\":\"" + amount + "\",\"held\":\"0.00\",\"incoming\":\"0.00\"");
     }
 
     private static void assertStarts(String start, String answer) {

@@ -240,14 +240,14 @@ class ProtocolTest {
 
     /** The refusal of the message that came last. */
     private Optional<WalletRejection> refusal() {
-        return ((BranchTried) wallet.lastEvent()).failure().map(no -> no.denial().why());
+        return ((BranchTried) wallet.lastEvent())
+                .failure()
+                .map(no -> no.denial().why());
     }
 
     private void stands(String account, String posted, String held, String incoming) {
         String found = wallet.account(account);
-        String expected =
-                "\"posted\":\"%s\",\"held\":\"%s\",\"incoming\":\"%s\""
-                        .formatted(posted, held, incoming);
+        String expected = "\"posted\":\"%s\",\"held\":\"%s\",\"incoming\":\"%s\"".formatted(posted, held, incoming);
         assertTrue(found.contains(expected), () -> found + " lacks " + expected);
     }
 }

@@ -11,24 +11,19 @@ import java.util.function.Consumer;
  */
 public interface Trails {
     /** Keeps nothing. */
-    Trails NONE =
-            new Trails() {
-                @Override
-                public void add(Thing thing, Location step) {}
+    Trails NONE = new Trails() {
+        @Override
+        public void add(Thing thing, Location step) {}
 
-                @Override
-                public void erase(Id128 thing, long untilNanos) {}
+        @Override
+        public void erase(Id128 thing, long untilNanos) {}
 
-                @Override
-                public void read(
-                        Id128 thing,
-                        long fromNanos,
-                        long toNanos,
-                        int countMax,
-                        Consumer<Optional<List<Location>>> onRead) {
-                    onRead.accept(Optional.of(List.of()));
-                }
-            };
+        @Override
+        public void read(
+                Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead) {
+            onRead.accept(Optional.of(List.of()));
+        }
+    };
 
     /**
      * A timestamped location.
@@ -68,10 +63,5 @@ public interface Trails {
      * @param countMax the maximum number of steps; newer ones are omitted
      * @param onRead called once, on any thread, with an empty result if the files cannot be read
      */
-    void read(
-            Id128 thing,
-            long fromNanos,
-            long toNanos,
-            int countMax,
-            Consumer<Optional<List<Location>>> onRead);
+    void read(Id128 thing, long fromNanos, long toNanos, int countMax, Consumer<Optional<List<Location>>> onRead);
 }

@@ -34,8 +34,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      *
      * @param retentionBytes the size limit of each partition; empty if unlimited
      */
-    record TopicTerms(
-            String name, int partitions, long retentionMillis, Optional<Long> retentionBytes) {}
+    record TopicTerms(String name, int partitions, long retentionMillis, Optional<Long> retentionBytes) {}
 
     /** A partition of a topic. */
     record NamedPartition(String topic, int partition) {}
@@ -82,8 +81,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      * #LATEST}, {@link #EARLIEST} or {@link #HIGHEST}. A result has the timestamp of that message,
      * and -1 for what is missing.
      */
-    record TimedOffset(
-            NamedPartition lane, long timeMillis, long offset, Optional<String> trouble) {}
+    record TimedOffset(NamedPartition lane, long timeMillis, long offset, Optional<String> trouble) {}
 
     /**
      * Adds a record batch. Its answer has the member {@code results} with the {@code offset}. The
@@ -95,8 +93,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
     Read<Verb.Intent<S>> append(int tenant, NamedPartition lane, ByteBuffer batch);
 
     /** Reads record batches of several partitions; the results have the order of {@code wanted}. */
-    Plan<S> fetch(
-            int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver);
+    Plan<S> fetch(int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver);
 
     /**
      * The route to the partition that decides the settings of a topic, or that coordinates a group.

@@ -11,11 +11,7 @@ import java.util.Optional;
  * @param key the partitioning key; messages with equal keys stay in order
  * @param value the payload; empty for a tombstone
  */
-public record KeyedValue(
-        long timeMillis,
-        Optional<ByteBuffer> key,
-        Optional<ByteBuffer> value,
-        List<Header> headers) {
+public record KeyedValue(long timeMillis, Optional<ByteBuffer> key, Optional<ByteBuffer> value, List<Header> headers) {
     /** The approximate size in bytes. */
     public int bytes() {
         int bytes = length(key) + length(value);

@@ -93,14 +93,12 @@ public interface ReaderGroups<S> {
     Plan<S> commit(MemberId member, List<Committed> offsets, Consumer<List<Refusal>> refusals);
 
     /** Deletes a group's offsets, except those that go to {@code refusals}. */
-    Plan<S> forget(
-            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals);
+    Plan<S> forget(GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals);
 
     /**
      * Returns a group's committed offsets for {@code lanes}, or for all partitions if it is empty.
      */
-    Plan<S> committed(
-            GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver);
+    Plan<S> committed(GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Committed>> receiver);
 
     /** Describes the named groups, or all groups if {@code names} is empty. */
     Plan<S> groups(int tenant, List<String> names, Consumer<List<GroupState>> receiver);
@@ -134,9 +132,7 @@ public interface ReaderGroups<S> {
     /** The {@code group.instance.id} in a {@link #staticId}; empty for another id. */
     static Optional<String> instance(String id) {
         int end = id.length() - UUID_CHARS - 1;
-        return end >= 0 && id.charAt(end) == '#'
-                ? Optional.of(id.substring(0, end))
-                : Optional.empty();
+        return end >= 0 && id.charAt(end) == '#' ? Optional.of(id.substring(0, end)) : Optional.empty();
     }
 
     /** Finds a member of {@code group} by id. */

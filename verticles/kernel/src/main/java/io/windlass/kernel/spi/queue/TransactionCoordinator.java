@@ -22,8 +22,7 @@ public interface TransactionCoordinator<S> {
      * @param state Kafka's name, such as {@code Ongoing}
      * @param beganMillis -1 if its producer has begun none
      */
-    record TransactionState(
-            Transactor transactor, String state, int timeoutMillis, long beganMillis) {}
+    record TransactionState(Transactor transactor, String state, int timeoutMillis, long beganMillis) {}
 
     /**
      * Gives the id to a producer; the answer has the members {@code producer} and {@code epoch}.
@@ -32,17 +31,12 @@ public interface TransactionCoordinator<S> {
 
     /** Begins a transaction if need be, and adds partitions; {@code missing} takes unknown ones. */
     Plan<S> extend(
-            Transactor transactor,
-            List<Broker.NamedPartition> lanes,
-            Consumer<List<Broker.NamedPartition>> missing);
+            Transactor transactor, List<Broker.NamedPartition> lanes, Consumer<List<Broker.NamedPartition>> missing);
 
     /**
      * Adds offsets of a group to a transaction. One that is refused may keep some, and must abort.
      */
-    Plan<S> stage(
-            Transactor transactor,
-            ReaderGroups.MemberId member,
-            List<ReaderGroups.Committed> offsets);
+    Plan<S> stage(Transactor transactor, ReaderGroups.MemberId member, List<ReaderGroups.Committed> offsets);
 
     /** Commits or aborts a transaction. */
     Plan<S> end(Transactor transactor, boolean isCommit);

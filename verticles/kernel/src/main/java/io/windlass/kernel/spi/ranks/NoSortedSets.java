@@ -13,32 +13,18 @@ final class NoSortedSets implements SortedSets {
 
     @Override
     public void read(
-            int tenant,
-            String set,
-            boolean isAscending,
-            long place,
-            int count,
-            Consumer<Optional<Stretch>> onRead) {
+            int tenant, String set, boolean isAscending, long place, int count, Consumer<Optional<Stretch>> onRead) {
         onRead.accept(Optional.empty());
     }
 
     @Override
     public void around(
-            int tenant,
-            String set,
-            boolean isAscending,
-            String member,
-            int each,
-            Consumer<Optional<Stretch>> onRead) {
+            int tenant, String set, boolean isAscending, String member, int each, Consumer<Optional<Stretch>> onRead) {
         onRead.accept(Optional.empty());
     }
 
     @Override
-    public void find(
-            int tenant,
-            String set,
-            List<String> members,
-            Consumer<Optional<List<Member>>> onFound) {
+    public void find(int tenant, String set, List<String> members, Consumer<Optional<List<Member>>> onFound) {
         onFound.accept(Optional.empty());
     }
 }

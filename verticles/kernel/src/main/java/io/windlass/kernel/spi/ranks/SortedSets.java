@@ -28,27 +28,15 @@ public interface SortedSets {
     boolean isThere();
 
     /** Reads up to {@code count} members of a set, starting at {@code place}. */
-    void read(
-            int tenant,
-            String set,
-            boolean isAscending,
-            long place,
-            int count,
-            Consumer<Optional<Stretch>> onRead);
+    void read(int tenant, String set, boolean isAscending, long place, int count, Consumer<Optional<Stretch>> onRead);
 
     /**
      * Reads {@code member} with up to {@code each} neighbours on either side; the range is empty if
      * it is absent.
      */
     void around(
-            int tenant,
-            String set,
-            boolean isAscending,
-            String member,
-            int each,
-            Consumer<Optional<Stretch>> onRead);
+            int tenant, String set, boolean isAscending, String member, int each, Consumer<Optional<Stretch>> onRead);
 
     /** Reads the scores of {@code members}, omitting absent ones. */
-    void find(
-            int tenant, String set, List<String> members, Consumer<Optional<List<Member>>> onFound);
+    void find(int tenant, String set, List<String> members, Consumer<Optional<List<Member>>> onFound);
 }

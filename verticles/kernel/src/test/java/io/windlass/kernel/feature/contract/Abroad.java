@@ -13,13 +13,12 @@ import java.util.Set;
 
 /** Simulates the external services of a run: they succeed, refuse and stay silent in turn. */
 final class Abroad {
-    private static final List<CallResult> RESULTS =
-            List.of(
-                    CallResult.of(200, new JsonMembers(Map.of("id", "outside-1"))),
-                    CallResult.failed("no answer"),
-                    CallResult.of(422, JsonMembers.NONE),
-                    CallResult.of(200, new JsonMembers(Map.of("id", "outside-2"))),
-                    CallResult.of(500, JsonMembers.NONE));
+    private static final List<CallResult> RESULTS = List.of(
+            CallResult.of(200, new JsonMembers(Map.of("id", "outside-1"))),
+            CallResult.failed("no answer"),
+            CallResult.of(422, JsonMembers.NONE),
+            CallResult.of(200, new JsonMembers(Map.of("id", "outside-2"))),
+            CallResult.of(500, JsonMembers.NONE));
 
     private Abroad() {}
 

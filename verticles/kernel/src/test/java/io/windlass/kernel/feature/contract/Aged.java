@@ -19,8 +19,7 @@ public final class Aged {
     private static final int IN_FILE = 3;
 
     private final Ageing ageing;
-    private final Archive archive =
-            new Archive(new SimulatedDisk(() -> 0), "partitions/1", () -> 1L << 40);
+    private final Archive archive = new Archive(new SimulatedDisk(() -> 0), "partitions/1", () -> 1L << 40);
 
     /** Begins without files. */
     public Aged(Ageing ageing) {
@@ -75,8 +74,7 @@ public final class Aged {
     public void fetch(Naming naming) {
         for (PossiblyArchivedKey doubt : naming.doubts()) {
             try {
-                Optional<long[]> row =
-                        archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words());
+                Optional<long[]> row = archive.find(doubt.table(), doubt.hash(), doubt.time(), doubt.words());
                 naming.answer(doubt, row);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -41,19 +41,18 @@ final class BrokerContract {
         switch (random.nextInt(15)) {
             case 0, 1 -> submit(live, broker.join(joining(member, bytes, random)));
             case 2, 3 ->
-                    submit(
-                            live,
-                            broker.assign(
-                                    new MemberId(group, leader, generation),
-                                    List.of(new MemberState(id, "", bytes, bytes))));
+                submit(
+                        live,
+                        broker.assign(
+                                new MemberId(group, leader, generation),
+                                List.of(new MemberState(id, "", bytes, bytes))));
             case 4 -> submit(live, broker.beat(member));
             case 5 -> submit(live, broker.leave(group, List.of(id, "stranger")));
             case 6 -> run(live, broker.commit(member, List.of(committed(random)), none -> {}));
             case 7 -> submit(live, broker.numberProducer(0));
             case 8 -> run(live, broker.removeGroup(group));
             case 9, 10 -> append(broker, live, random);
-            case 11 ->
-                    run(live, broker.forget(group, List.of(committed(random).lane()), none -> {}));
+            case 11 -> run(live, broker.forget(group, List.of(committed(random).lane()), none -> {}));
             case 12 -> run(live, broker.deleteMessages(0, "orders", 0, random.nextInt(9) - 1));
             case 13 -> restart(broker, live, bytes, random);
             default -> run(live, broker.committed(group, List.of(), offsets -> {}));
@@ -61,20 +60,14 @@ final class BrokerContract {
     }
 
     /** A static member, alone in its group, comes back as another process. */
-    private static <S> void restart(
-            Broker<S> broker, LiveRun<S> live, ByteBuffer bytes, Random random) {
+    private static <S> void restart(Broker<S> broker, LiveRun<S> live, ByteBuffer bytes, Random random) {
         GroupId group = new GroupId(0, "static");
         String id = ReaderGroups.staticId("pod", new UUID(0, random.nextLong()).toString());
         submit(live, broker.join(joining(new MemberId(group, id, -1), bytes, random)));
         live.commitAll();
         List<GroupState> found = new ArrayList<>();
         run(live, broker.groups(0, List.of(group.group()), found::addAll));
-        found.forEach(
-                one ->
-                        submit(
-                                live,
-                                broker.assign(
-                                        new MemberId(group, id, one.generation()), List.of())));
+        found.forEach(one -> submit(live, broker.assign(new MemberId(group, id, one.generation()), List.of())));
     }
 
     private static Joining joining(MemberId member, ByteBuffer bytes, Random random) {
@@ -100,8 +93,7 @@ final class BrokerContract {
     private static <S> void append(Broker<S> broker, LiveRun<S> live, Random random) {
         byte[] batch = SampleBatch.of(random.nextInt(3), random.nextInt(3));
         Broker.NamedPartition lane = new Broker.NamedPartition("orders", 0);
-        if (broker.append(0, lane, ByteBuffer.wrap(batch))
-                instanceof Read.Good<Verb.Intent<S>> good) {
+        if (broker.append(0, lane, ByteBuffer.wrap(batch)) instanceof Read.Good<Verb.Intent<S>> good) {
             submit(live, good.value());
         } else {
             throw new AssertionError("a sound batch is refused");

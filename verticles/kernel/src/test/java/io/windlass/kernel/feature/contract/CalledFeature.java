@@ -45,7 +45,8 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
             if (read instanceof Read.Bad<Verb.Intent<S>> bad) {
                 return bad.why();
             }
-            Answer answer = live.submit(((Read.Good<Verb.Intent<S>>) read).value().command());
+            Answer answer =
+                    live.submit(((Read.Good<Verb.Intent<S>>) read).value().command());
             live.commitAll();
             return answer;
         }

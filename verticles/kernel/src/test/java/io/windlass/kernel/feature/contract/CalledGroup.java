@@ -21,8 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param partitions the partitions, ordered by number
  */
-public record CalledGroup<S>(
-        Feature<S> feature, List<LiveRun<S>> partitions, boolean runsSpreadPlans) {
+public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, boolean runsSpreadPlans) {
     public CalledGroup(Feature<S> feature, List<LiveRun<S>> partitions) {
         this(feature, partitions, false);
     }
@@ -52,13 +51,11 @@ public record CalledGroup<S>(
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);
         }
-        Endpoint<S> endpoint =
-                feature.endpoints().stream()
-                        .filter(one -> words.equals(one.method() + " " + one.path()))
-                        .findFirst()
-                        .orElseThrow();
-        Read<Request> read =
-                ReadRequest.read(0, partitions.get(0).shared(), endpoint.fields(), raw);
+        Endpoint<S> endpoint = feature.endpoints().stream()
+                .filter(one -> words.equals(one.method() + " " + one.path()))
+                .findFirst()
+                .orElseThrow();
+        Read<Request> read = ReadRequest.read(0, partitions.get(0).shared(), endpoint.fields(), raw);
         return read instanceof Read.Bad<Request> bad
                 ? bad.why()
                 : call(endpoint.verb(), ((Read.Good<Request>) read).value());

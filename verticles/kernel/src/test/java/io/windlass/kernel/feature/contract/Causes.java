@@ -12,11 +12,9 @@ final class Causes {
 
     /** Returns how many of {@code events}, from the first on, the outcome of its cause makes. */
     static <S> int check(Outcome<S> again, List<Event<S>> events) {
-        List<Event<S>> made =
-                again instanceof Outcome.Logged<S> logged ? logged.events() : List.of();
+        List<Event<S>> made = again instanceof Outcome.Logged<S> logged ? logged.events() : List.of();
         int count = Math.max(1, Math.min(made.size(), events.size()));
-        assertEquals(
-                events.subList(0, count), made, () -> "the cause of an event comes to " + again);
+        assertEquals(events.subList(0, count), made, () -> "the cause of an event comes to " + again);
         return count;
     }
 }

@@ -75,7 +75,9 @@ public final class Conformance implements DocumentWriter {
 
     @Override
     public void decimals(String name, List<Long> units, int places) {
-        value(name, units.stream().map(value -> BigDecimal.valueOf(value, places)).toList());
+        value(
+                name,
+                units.stream().map(value -> BigDecimal.valueOf(value, places)).toList());
     }
 
     @Override

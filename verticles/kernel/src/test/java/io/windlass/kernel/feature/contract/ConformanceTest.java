@@ -15,37 +15,33 @@ import org.junit.jupiter.api.Test;
 
 class ConformanceTest {
     private static final Result ROW = Result.of(Member.of("open", Shapes.flag(true)));
-    private static final Result BODY =
-            Result.of(
-                    Member.of("state", Shapes.words(List.of("OPEN", "CLOSED"))),
-                    Member.of("count", Shapes.whole(1, 7)).orNull(),
-                    Member.of("sum", Shapes.text("^[0-9]+$", "12")).usually(),
-                    Member.of("code", Shapes.position()).sometimes(),
-                    Member.of("rows", Shapes.list(ROW)));
+    private static final Result BODY = Result.of(
+            Member.of("state", Shapes.words(List.of("OPEN", "CLOSED"))),
+            Member.of("count", Shapes.whole(1, 7)).orNull(),
+            Member.of("sum", Shapes.text("^[0-9]+$", "12")).usually(),
+            Member.of("code", Shapes.position()).sometimes(),
+            Member.of("rows", Shapes.list(ROW)));
 
     private final Set<String> met = new TreeSet<>();
 
     @Test
     void aDocumentAsDeclaredConforms() {
-        check(
-                out -> {
-                    head(out);
-                    out.textForReaders("sum", "3");
-                    out.list("rows", List.of(row -> row.flag("open", false)));
-                });
+        check(out -> {
+            head(out);
+            out.textForReaders("sum", "3");
+            out.list("rows", List.of(row -> row.flag("open", false)));
+        });
         assertEquals(Set.of("body sum"), met);
-        assertEquals(
-                Set.of("body count", "body sum", "body code"), Conformance.optional("body", BODY));
+        assertEquals(Set.of("body count", "body sum", "body code"), Conformance.optional("body", BODY));
     }
 
     @Test
     void whatMayBeMissingOrNullMayBe() {
-        check(
-                out -> {
-                    out.text("state", "CLOSED");
-                    out.absent("count");
-                    out.list("rows", List.of());
-                });
+        check(out -> {
+            out.text("state", "CLOSED");
+            out.absent("count");
+            out.list("rows", List.of());
+        });
         assertEquals(Set.of("body count"), met);
     }
 
@@ -61,15 +57,11 @@ class ConformanceTest {
         assertWrong("body rows is declared to be a list", out -> out.text("rows", "x"));
         assertWrong("body sum is declared not to be {}", out -> out.object("sum", none -> {}));
         assertWrong("body sum is declared not to be [x]", out -> out.texts("sum", List.of("x")));
-        assertWrong(
-                "body rows more is not declared",
-                out -> out.list("rows", List.of(row -> row.text("more", "x"))));
-        assertWrong(
-                "body state is written twice",
-                out -> {
-                    head(out);
-                    head(out);
-                });
+        assertWrong("body rows more is not declared", out -> out.list("rows", List.of(row -> row.text("more", "x"))));
+        assertWrong("body state is written twice", out -> {
+            head(out);
+            head(out);
+        });
         assertWrong(
                 "body state is not for everybody, but declared as always there",
                 out -> out.textForReaders("state", "OPEN"));

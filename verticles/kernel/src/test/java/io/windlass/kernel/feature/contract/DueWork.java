@@ -27,7 +27,8 @@ public record DueWork<S>(LiveRun<S> run) {
      */
     public Optional<List<Command<S>>> step(LogJob<S> job) {
         ReadLog<S> log = new ReadLog<>(run, run.log().get(run.log().size() - 1).moment());
-        return job.next(committed(), run.time).map(step -> step.run(log).stream().toList());
+        return job.next(committed(), run.time)
+                .map(step -> step.run(log).stream().toList());
     }
 
     /** Runs the job that is due to its end; false if there is none. */

@@ -70,14 +70,11 @@ public final class FeatureContract {
         for (Feature<?> feature : features) {
             Stream.<MessageType<?>>concat(feature.commands().stream(), feature.events().stream())
                     .filter(type -> type.version() == 1)
-                    .forEach(
-                            type -> {
-                                assertTrue(numbers.add(type.number()), () -> "twice: " + type);
-                                assertTrue(names.add(type.name()), () -> "twice: " + type);
-                                assertTrue(
-                                        type.number() >= 1 && type.number() <= 0xFFFF,
-                                        () -> "out of range: " + type);
-                            });
+                    .forEach(type -> {
+                        assertTrue(numbers.add(type.number()), () -> "twice: " + type);
+                        assertTrue(names.add(type.name()), () -> "twice: " + type);
+                        assertTrue(type.number() >= 1 && type.number() <= 0xFFFF, () -> "out of range: " + type);
+                    });
         }
     }
 
@@ -89,12 +86,9 @@ public final class FeatureContract {
         Set<Integer> numbers = new HashSet<>();
         for (Feature<?> feature : features) {
             for (Endpoint<?> endpoint : feature.endpoints()) {
-                assertTrue(
-                        endpoint.number() > 0 && numbers.add(endpoint.number()),
-                        () -> "twice or none: " + endpoint);
+                assertTrue(endpoint.number() > 0 && numbers.add(endpoint.number()), () -> "twice or none: " + endpoint);
                 Set<String> names = new HashSet<>();
-                endpoint.fields()
-                        .forEach(f -> assertTrue(names.add(f.name()), () -> "twice: " + f));
+                endpoint.fields().forEach(f -> assertTrue(names.add(f.name()), () -> "twice: " + f));
             }
         }
     }
@@ -105,9 +99,8 @@ public final class FeatureContract {
         for (Endpoint<?> endpoint : feature.endpoints()) {
             generator.raw(endpoint);
             for (Field<?> field : endpoint.fields()) {
-                boolean text =
-                        "string".equals(Members.of(field.type().schema()).get("type"))
-                                || field.place() != Field.Place.BODY;
+                boolean text = "string".equals(Members.of(field.type().schema()).get("type"))
+                        || field.place() != Field.Place.BODY;
                 assertTrue(
                         !text || field.read(field.example()) instanceof Read.Good<?>,
                         () -> field.name() + " refuses its own example");
@@ -121,11 +114,7 @@ public final class FeatureContract {
     }
 
     private static <S> LiveRun<S> check(
-            Feature<S> feature,
-            List<Endpoint<S>> endpoints,
-            long seed,
-            int steps,
-            Set<String> answersMet) {
+            Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps, Set<String> answersMet) {
         Random random = new Random(seed);
         RequestGenerator generator = new RequestGenerator(feature, seed);
         LiveRun<S> live = new LiveRun<>(feature);
@@ -134,12 +123,10 @@ public final class FeatureContract {
             packed.step(answersMet);
             Endpoint<S> endpoint = endpoints.get(random.nextInt(endpoints.size()));
             if (endpoint.verb() instanceof Verb.Single<S> verb) {
-                call(live, generator, endpoint)
-                        .ifPresent(
-                                answer -> {
-                                    conforms(endpoint, verb, answer, answersMet);
-                                    learn(generator, endpoint, answer);
-                                });
+                call(live, generator, endpoint).ifPresent(answer -> {
+                    conforms(endpoint, verb, answer, answersMet);
+                    learn(generator, endpoint, answer);
+                });
             }
             if (endpoint.verb() instanceof Verb.Watch<S> watch) {
                 WatchContract.step(live, generator, endpoint, watch);
@@ -189,8 +176,7 @@ public final class FeatureContract {
     }
 
     /** Leaves out the names that match {@code isExempt}, so that no run waits for them. */
-    public static <S> Set<String> eventsNotMet(
-            Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
+    public static <S> Set<String> eventsNotMet(Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
         Set<String> missing = new TreeSet<>();
         feature.events().forEach(type -> missing.add(type.name()));
         missing.removeIf(isExempt);
@@ -206,8 +192,7 @@ public final class FeatureContract {
     }
 
     /** Like {@link #eventsMet}, with requests to the endpoints whose path matches {@code paths}. */
-    public static <S> Set<String> eventsMet(
-            Feature<S> feature, String paths, long seed, int steps) {
+    public static <S> Set<String> eventsMet(Feature<S> feature, String paths, long seed, int steps) {
         return cover(feature, paths, seed, steps).events();
     }
 
@@ -224,12 +209,10 @@ public final class FeatureContract {
     /** Checks the run of {@code seed}, unless an earlier question about it has done so. */
     private static <S> Coverage coverage(Feature<S> feature, long seed, int steps) {
         return COVERED.computeIfAbsent(
-                new Run(feature, seed, steps),
-                run -> cover(feature, feature.endpoints(), seed, steps));
+                new Run(feature, seed, steps), run -> cover(feature, feature.endpoints(), seed, steps));
     }
 
-    private static <S> Coverage cover(
-            Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps) {
+    private static <S> Coverage cover(Feature<S> feature, List<Endpoint<S>> endpoints, long seed, int steps) {
         Coverage met = new Coverage(new TreeSet<>(), new TreeSet<>());
         LiveRun<S> live = check(feature, endpoints, seed, steps, met.answers());
         List<LiveRun.Entry> entries = new ArrayList<>(live.log());
@@ -244,12 +227,10 @@ public final class FeatureContract {
     }
 
     /** Leaves out the names that match {@code isExempt}, so that no run waits for them. */
-    public static <S> Set<String> answersNotMet(
-            Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
+    public static <S> Set<String> answersNotMet(Feature<S> feature, int runs, int steps, Predicate<String> isExempt) {
         Set<String> missing = new TreeSet<>();
         for (Endpoint<S> endpoint : feature.endpoints()) {
-            if (endpoint.verb() instanceof Verb.Single<S> verb
-                    && !(endpoint.verb() instanceof Verb.AtDesk<S>)) {
+            if (endpoint.verb() instanceof Verb.Single<S> verb && !(endpoint.verb() instanceof Verb.AtDesk<S>)) {
                 missing.addAll(Conformance.optional(name(endpoint), verb.result()));
                 verb.successes().forEach(kind -> missing.add(name(endpoint) + " " + kind));
             }
@@ -271,8 +252,7 @@ public final class FeatureContract {
         return missing;
     }
 
-    private static <S> Optional<Answer> call(
-            LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
+    private static <S> Optional<Answer> call(LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
         Optional<Answer> answer = answer(live, generator, endpoint);
         if (endpoint.method() != Endpoint.Method.GET
                 && answer.filter(Answer.Accepted.class::isInstance).isPresent()) {
@@ -281,8 +261,7 @@ public final class FeatureContract {
         return answer;
     }
 
-    private static <S> Optional<Answer> answer(
-            LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
+    private static <S> Optional<Answer> answer(LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint) {
         if (endpoint.verb() instanceof Verb.Submit<S> submit) {
             Optional<Command<S>> command = generator.command(endpoint, submit, live.shared());
             boolean deletes = endpoint.method() == Endpoint.Method.DELETE;
@@ -304,14 +283,12 @@ public final class FeatureContract {
             return Optional.of(live.survey(scan.survey().apply(request)));
         }
         return endpoint.verb() instanceof Verb.Ask<S> ask
-                        && ask.reader().read(request)
-                                instanceof Read.Good<? extends Verb.Asking<S>> good
+                        && ask.reader().read(request) instanceof Read.Good<? extends Verb.Asking<S>> good
                 ? Optional.of(live.ask(good.value()))
                 : Optional.empty();
     }
 
-    private static void conforms(
-            Endpoint<?> endpoint, Verb.Single<?> verb, Answer answer, Set<String> met) {
+    private static void conforms(Endpoint<?> endpoint, Verb.Single<?> verb, Answer answer, Set<String> met) {
         JsonText.of(answer);
         if (answer instanceof Answer.Accepted accepted) {
             Answer.Success kind = accepted.success();
@@ -358,14 +335,12 @@ public final class FeatureContract {
         replay(feature, live, loaded, snapshotAt, live.log().size());
         assertArrayEquals(expected, SavedTables.save(replayed), "replay leads to other rows");
         assertEquals(live.tables().digest(), replayed.digest(), "replay has another digest");
-        assertArrayEquals(
-                expected, SavedTables.save(loaded), "a snapshot and its log lead to other rows");
+        assertArrayEquals(expected, SavedTables.save(loaded), "a snapshot and its log lead to other rows");
         assertEquals(live.tables().digest(), loaded.digest(), "a snapshot has another digest");
         checkReplayFromBytes(feature, live, expected);
     }
 
-    private static <S> void checkReplayFromBytes(
-            Feature<S> feature, LiveRun<S> live, byte[] expected) {
+    private static <S> void checkReplayFromBytes(Feature<S> feature, LiveRun<S> live, byte[] expected) {
         Tables tables = new Tables(feature.tables());
         S state = feature.state(tables.committed());
         touchAll(feature, live, state);
@@ -385,16 +360,13 @@ public final class FeatureContract {
         }
     }
 
-    private static <S> void replay(
-            Feature<S> feature, LiveRun<S> live, Tables tables, int from, int to) {
+    private static <S> void replay(Feature<S> feature, LiveRun<S> live, Tables tables, int from, int to) {
         S state = feature.state(tables.committed());
         for (LiveRun.Entry entry : live.log().subList(from, to)) {
             live.event(entry).evolve(state, entry.moment());
             String answer = JsonText.of(live.event(entry).answer(state, entry.moment()));
             assertEquals(entry.answer(), answer, "an answer made at replay differs");
-            live.event(entry)
-                    .notices(state, entry.moment())
-                    .forEach(notice -> JsonText.of(Answer.done(notice.data())));
+            live.event(entry).notices(state, entry.moment()).forEach(notice -> JsonText.of(Answer.done(notice.data())));
         }
     }
 }

@@ -46,8 +46,7 @@ public final class GoldenEvents {
         List<Golden> known = known(file);
         assertEquals(Files.readAllLines(file), lines(feature, known));
         for (MessageType<Event<S>> type : feature.events()) {
-            assertEquals(
-                    true, has(known, type), () -> type.name() + " is missing: -Dgolden=rewrite");
+            assertEquals(true, has(known, type), () -> type.name() + " is missing: -Dgolden=rewrite");
         }
     }
 
@@ -56,11 +55,10 @@ public final class GoldenEvents {
         List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
         for (int i = 0; i < lines.size(); i += 2) {
             String[] words = lines.get(i).split(" ", -1);
-            known.add(
-                    new Golden(
-                            Integer.decode(words[0]),
-                            Integer.parseInt(words[1].substring(1)),
-                            HexFormat.of().parseHex(words[2])));
+            known.add(new Golden(
+                    Integer.decode(words[0]),
+                    Integer.parseInt(words[1].substring(1)),
+                    HexFormat.of().parseHex(words[2])));
         }
         return known;
     }
@@ -101,8 +99,7 @@ public final class GoldenEvents {
     }
 
     private static boolean has(List<Golden> known, MessageType<?> type) {
-        return known.stream()
-                .anyMatch(one -> one.number == type.number() && one.version == type.version());
+        return known.stream().anyMatch(one -> one.number == type.number() && one.version == type.version());
     }
 
     /** Adds the shortest and the longest event of a run for each kind that is missing. */
@@ -114,11 +111,10 @@ public final class GoldenEvents {
                 continue;
             }
             Comparator<byte[]> byLength = Comparator.comparingInt(body -> body.length);
-            List<byte[]> bodies =
-                    run.log().stream()
-                            .filter(entry -> entry.type() == type.number())
-                            .map(LiveRun.Entry::bytes)
-                            .toList();
+            List<byte[]> bodies = run.log().stream()
+                    .filter(entry -> entry.type() == type.number())
+                    .map(LiveRun.Entry::bytes)
+                    .toList();
             Optional<byte[]> shortest = bodies.stream().min(byLength);
             Optional<byte[]> longest = bodies.stream().max(byLength);
             shortest.ifPresent(body -> all.add(new Golden(type.number(), type.version(), body)));

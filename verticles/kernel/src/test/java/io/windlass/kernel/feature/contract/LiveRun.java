@@ -161,21 +161,17 @@ public final class LiveRun<S> {
      */
     public boolean submit(Packed<S> packed, int index) {
         Moment moment = next();
-        aged.fetch(
-                tables.ageing().decided(),
-                () -> {
-                    packed.touch(readOnly, index);
-                    packed.touchBehind(readOnly, index);
-                });
+        aged.fetch(tables.ageing().decided(), () -> {
+            packed.touch(readOnly, index);
+            packed.touchBehind(readOnly, index);
+        });
         Optional<Event<S>> usual = packed.usual(readOnly, index, moment);
         Read<Command<S>> read = packed.command(readOnly, index);
         if (usual.isPresent()) {
             Event<S> event = usual.get();
             Command<S> command = ((Read.Good<Command<S>>) read).value();
             assertEquals(
-                    List.of(event),
-                    ((Outcome.Logged<S>) command.decide(readOnly, moment)).events(),
-                    "not as usual");
+                    List.of(event), ((Outcome.Logged<S>) command.decide(readOnly, moment)).events(), "not as usual");
             submit(command);
             Entry entry = log.get(log.size() - 1);
             assertArrayEquals(entry.bytes(), messages.roundTrip(event), "not the usual bytes");
@@ -197,9 +193,7 @@ public final class LiveRun<S> {
             String answer = JsonText.of(last.answer(readOnly, next()));
             return answer.substring(0, answer.indexOf(' '));
         }
-        return outcome instanceof Outcome.Answered<S> answered
-                ? JsonText.of(answered.answer())
-                : "recalled";
+        return outcome instanceof Outcome.Answered<S> answered ? JsonText.of(answered.answer()) : "recalled";
     }
 
     /** Whether the last submitted command was a duplicate that got its id's first answer. */
@@ -209,10 +203,9 @@ public final class LiveRun<S> {
 
     /** Asks the committed rows. */
     public Answer ask(Question<S> question) {
-        Moment now =
-                committedCount == 0
-                        ? new Moment(partition, 0, FIRST_NANOS)
-                        : log.get(committedCount - 1).moment();
+        Moment now = committedCount == 0
+                ? new Moment(partition, 0, FIRST_NANOS)
+                : log.get(committedCount - 1).moment();
         aged.fetch(tables.ageing().committed(), () -> question.need(committed));
         Finding<S> finding = read(() -> question.ask(committed, now));
         while (finding instanceof Finding.Logged<S> || finding instanceof Finding.Traced<S>) {
@@ -233,8 +226,7 @@ public final class LiveRun<S> {
         }
         Verb.Intent<S> intent = preparation.intent().get();
         boolean isAcross = intent.across().isPresent() && log.size() % 4 == 0;
-        return submit(
-                isAcross ? intent.across().get().apply(RequestGenerator::place) : intent.command());
+        return submit(isAcross ? intent.across().get().apply(RequestGenerator::place) : intent.command());
     }
 
     /** Serves a request of the Redis protocol; a change in steps is committed step by step. */
@@ -281,12 +273,7 @@ public final class LiveRun<S> {
     /** The committed steps of runs that {@code receiver} has not taken, each as a command. */
     public List<Command<S>> stepsFor(LiveRun<S> receiver) {
         Moment now = committedCount == 0 ? next() : log.get(committedCount - 1).moment();
-        return Mail.steps(
-                feature,
-                committed,
-                new ReadLog<>(this, now),
-                receiver.readOnly,
-                receiver.partition);
+        return Mail.steps(feature, committed, new ReadLog<>(this, now), receiver.readOnly, receiver.partition);
     }
 
     /** Advances time, then submits what is due here, at external services and in the neighbour. */
@@ -354,15 +341,11 @@ public final class LiveRun<S> {
     }
 
     private Outcome<S> decide(Command<S> command) {
-        aged.fetch(
-                tables.ageing().decided(),
-                () -> {
-                    command.touch(readOnly);
-                    command.touchBehind(readOnly);
-                });
-        Outcome<S> outcome =
-                aged.read(
-                        tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
+        aged.fetch(tables.ageing().decided(), () -> {
+            command.touch(readOnly);
+            command.touchBehind(readOnly);
+        });
+        Outcome<S> outcome = aged.read(tables.ageing().decided(), () -> feature.decide(command, readOnly, next()));
         return fallsBack
                         && outcome instanceof Outcome.Logged<S> logged
                         && !logged.fallback().isEmpty()

@@ -37,7 +37,9 @@ public final class Members implements DocumentWriter {
 
     @Override
     public void decimals(String name, List<Long> units, int places) {
-        values.put(name, units.stream().map(value -> BigDecimal.valueOf(value, places)).toList());
+        values.put(
+                name,
+                units.stream().map(value -> BigDecimal.valueOf(value, places)).toList());
     }
 
     @Override

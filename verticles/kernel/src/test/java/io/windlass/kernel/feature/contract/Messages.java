@@ -45,10 +45,7 @@ final class Messages<S> {
         M back = newest(types, type).read(source);
         assertEquals(message, back, "a message comes back as another");
         assertEquals(0, source.remaining(), () -> "left over behind " + message);
-        byte[] again =
-                back instanceof Event<?> event
-                        ? bytes(event::write)
-                        : bytes(((Command<?>) back)::write);
+        byte[] again = back instanceof Event<?> event ? bytes(event::write) : bytes(((Command<?>) back)::write);
         assertArrayEquals(bytes, again, "a message comes back with other bytes");
     }
 

@@ -62,12 +62,7 @@ final class PackedContract<S> {
     }
 
     private void send(
-            PackedKind<S> kind,
-            Packed.Caller caller,
-            byte[] commands,
-            Packed<S> packed,
-            int index,
-            Set<String> met) {
+            PackedKind<S> kind, Packed.Caller caller, byte[] commands, Packed<S> packed, int index, Set<String> met) {
         int before = live.log().size();
         boolean isUsual = live.submit(packed, index);
         byte[] first = result(kind, packed, index);

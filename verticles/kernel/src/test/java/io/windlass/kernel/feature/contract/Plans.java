@@ -19,14 +19,12 @@ public final class Plans {
     }
 
     /** The answer of a plan from {@code first} on; {@code execute} submits its routed commands. */
-    public static <S> Answer run(
-            Plan.Step<S> first, CalledGroup<S> group, Function<Verb.Intent<S>, Answer> execute) {
+    public static <S> Answer run(Plan.Step<S> first, CalledGroup<S> group, Function<Verb.Intent<S>, Answer> execute) {
         Plan.Step<S> step = first;
         while (!(step instanceof Plan.Done<S>)) {
-            step =
-                    step instanceof Plan.Execute<S> routed
-                            ? routed.then().apply(execute.apply(routed.intent()))
-                            : next(step, group);
+            step = step instanceof Plan.Execute<S> routed
+                    ? routed.then().apply(execute.apply(routed.intent()))
+                    : next(step, group);
         }
         return ((Plan.Done<S>) step).answer();
     }

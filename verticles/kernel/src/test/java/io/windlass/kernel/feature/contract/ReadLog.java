@@ -36,12 +36,8 @@ record ReadLog<S>(LiveRun<S> run, Moment newest) implements LoggedEvents<S> {
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
         Event<S> stored = run.event(entry);
         Event<S> shown = stored.asShown();
-        return Optional.of(
-                new Logged<>(
-                        new Messages<>(run.feature()).eventType(shown.type()).name(),
-                        shown,
-                        stored,
-                        entry.moment()));
+        return Optional.of(new Logged<>(
+                new Messages<>(run.feature()).eventType(shown.type()).name(), shown, stored, entry.moment()));
     }
 
     @Override

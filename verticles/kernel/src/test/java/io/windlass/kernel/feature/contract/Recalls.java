@@ -32,8 +32,7 @@ record Recalls<S>(LiveRun<S> run) {
 
     Optional<Answer> mismatch(Command<S> command, long sequence) {
         assertTrue(command instanceof IdempotentCommand<?>, "a command without an id was recalled");
-        assertTrue(
-                sequence >= 1 && sequence <= run.log().size(), "the first use is not in the log");
+        assertTrue(sequence >= 1 && sequence <= run.log().size(), "the first use is not in the log");
         LiveRun.Entry entry = run.log().get((int) sequence - 1);
         @SuppressWarnings("unchecked")
         IdempotentCommand<S> recalling = (IdempotentCommand<S>) command;

@@ -58,19 +58,16 @@ public final class RequestGenerator {
     /** Raw values by field name, each valid for its field. */
     public Map<String, Object> raw(Endpoint<?> endpoint) {
         Map<String, Object> before =
-                accepted.isEmpty() || random.nextInt(3) > 0
-                        ? Map.of()
-                        : accepted.get(random.nextInt(accepted.size()));
+                accepted.isEmpty() || random.nextInt(3) > 0 ? Map.of() : accepted.get(random.nextInt(accepted.size()));
         Map<String, Object> values = new LinkedHashMap<>();
         newest = new HashMap<>();
         for (Field<?> field : endpoint.fields()) {
             boolean optional = field.presence() == Field.Presence.OPTIONAL;
             if (!optional || random.nextBoolean()) {
                 Object known = before.isEmpty() ? null : known(before, field);
-                boolean isSame =
-                        known != null
-                                && !endpoint.id().equals(Optional.of(field))
-                                && field.read(known) instanceof Read.Good<?>;
+                boolean isSame = known != null
+                        && !endpoint.id().equals(Optional.of(field))
+                        && field.read(known) instanceof Read.Good<?>;
                 Object value = isSame ? known : value(field);
                 values.put(field.name(), value);
                 newest.put(field.example(), value);
@@ -120,17 +117,13 @@ public final class RequestGenerator {
      * Generates a command as a client could send it, sometimes as if there were two partitions;
      * empty if no combination of field values was valid.
      */
-    public <S> Optional<Command<S>> command(
-            Endpoint<S> endpoint, Verb.Submit<S> verb, SharedTable shared) {
+    public <S> Optional<Command<S>> command(Endpoint<S> endpoint, Verb.Submit<S> verb, SharedTable shared) {
         for (int i = 0; i < TRIES; i++) {
             Read<Verb.Intent<S>> read = verb.reader().read(request(endpoint, shared));
             if (read instanceof Read.Good<Verb.Intent<S>> good) {
                 Verb.Intent<S> intent = good.value();
                 boolean isAcross = intent.across().isPresent() && random.nextInt(4) == 0;
-                return Optional.of(
-                        isAcross
-                                ? intent.across().get().apply(RequestGenerator::place)
-                                : intent.command());
+                return Optional.of(isAcross ? intent.across().get().apply(RequestGenerator::place) : intent.command());
             }
         }
         return Optional.empty();
@@ -143,14 +136,11 @@ public final class RequestGenerator {
     public void learn(Endpoint<?> endpoint, Document answer) {
         Set<String> sent = new HashSet<>();
         endpoint.fields().forEach(field -> sent.add(field.name()));
-        Members.of(answer)
-                .forEach(
-                        (name, value) -> {
-                            if (name.endsWith("_id") && !sent.contains(name)) {
-                                made.computeIfAbsent(name, first -> new ArrayList<>())
-                                        .add(value.toString());
-                            }
-                        });
+        Members.of(answer).forEach((name, value) -> {
+            if (name.endsWith("_id") && !sent.contains(name)) {
+                made.computeIfAbsent(name, first -> new ArrayList<>()).add(value.toString());
+            }
+        });
     }
 
     /** The partition of an id, as if there were two; the run receives the messages to both. */
@@ -201,8 +191,7 @@ public final class RequestGenerator {
     }
 
     private Object list(Field<?> field, Map<String, Object> schema) {
-        Map<String, Object> last =
-                accepted.isEmpty() ? Map.of() : accepted.get(accepted.size() - 1);
+        Map<String, Object> last = accepted.isEmpty() ? Map.of() : accepted.get(accepted.size() - 1);
         if (schema.get("items") instanceof Map<?, ?> item
                 && (item.containsKey("properties") || item.containsKey("oneOf"))) {
             return new SchemaValues(random, last).of(schema);
@@ -249,8 +238,7 @@ public final class RequestGenerator {
     }
 
     private static List<String> variations(String example) {
-        return List.of(
-                example, example + "1", "1" + example, example.substring(0, example.length() - 1));
+        return List.of(example, example + "1", "1" + example, example.substring(0, example.length() - 1));
     }
 
     private void learn(Field<?> field) {

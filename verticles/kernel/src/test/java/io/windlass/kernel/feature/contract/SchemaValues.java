@@ -56,12 +56,11 @@ record SchemaValues(Random random, Map<String, Object> known) {
 
     private Map<String, Object> object(Map<?, ?> properties, Object required) {
         Map<String, Object> object = new LinkedHashMap<>();
-        properties.forEach(
-                (name, schema) -> {
-                    if (((List<?>) required).contains(name) || random.nextBoolean()) {
-                        object.put((String) name, of((Map<?, ?>) schema));
-                    }
-                });
+        properties.forEach((name, schema) -> {
+            if (((List<?>) required).contains(name) || random.nextBoolean()) {
+                object.put((String) name, of((Map<?, ?>) schema));
+            }
+        });
         return object;
     }
 

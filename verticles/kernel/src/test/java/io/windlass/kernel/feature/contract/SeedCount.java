@@ -4,8 +4,7 @@ package io.windlass.kernel.feature.contract;
  * Scales the number of seeds by {@code -Dwindlass.seeds}: 1000 for a campaign, 0.1 for a glance.
  */
 public final class SeedCount {
-    private static final double FACTOR =
-            Double.parseDouble(System.getProperty("windlass.seeds", "1"));
+    private static final double FACTOR = Double.parseDouble(System.getProperty("windlass.seeds", "1"));
 
     private SeedCount() {}
 

@@ -23,8 +23,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
     }
 
     @Override
-    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
-            ExtensionContext context) {
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Long only = Long.getLong(ONE_SEED);
         if (only != null) {
             return Stream.of(new Run(only));
@@ -63,8 +62,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
 
     private record Telling(long seed) implements TestExecutionExceptionHandler {
         @Override
-        public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
-                throws Throwable {
+        public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
             System.err.printf(
                     "%s failed with seed %d; run it again with -Dseed=%d%n",
                     context.getRequiredTestMethod().getName(), seed, seed);

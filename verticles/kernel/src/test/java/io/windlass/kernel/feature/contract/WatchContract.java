@@ -24,8 +24,7 @@ final class WatchContract {
 
     private WatchContract() {}
 
-    static <S> void step(
-            LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint, Verb.Watch<S> verb) {
+    static <S> void step(LiveRun<S> live, RequestGenerator generator, Endpoint<S> endpoint, Verb.Watch<S> verb) {
         var request = generator.request(endpoint, live.shared());
         if (!(verb.reader().read(request) instanceof Read.Good<Verb.Watching<S>> good)
                 || !(live.ask(good.value().first().question()) instanceof Answer.Accepted)) {
@@ -47,11 +46,10 @@ final class WatchContract {
             return follower.found();
         }
         List<Document> news = new ArrayList<>();
-        live.ask(
-                (rows, now) -> {
-                    news.addAll(live.feature().read(rows, () -> watcher.news(rows)));
-                    return new Finding.Found<>(Answer.done(out -> {}));
-                });
+        live.ask((rows, now) -> {
+            news.addAll(live.feature().read(rows, () -> watcher.news(rows)));
+            return new Finding.Found<>(Answer.done(out -> {}));
+        });
         return news;
     }
 

@@ -11,26 +11,33 @@ import java.util.Optional;
 /** A type of room: a row, the body of requests and of answers. */
 record Room(
         Id id,
-        @Property(value = "How many there are.", example = "2", max = 10_000) int count,
+
+        @Property(value = "How many there are.", example = "2", max = 10_000)
+        int count,
+
         @Property(value = "The price of a night.", example = "120.5", places = 2, max = 100_000)
-                long price,
+        long price,
+
         @Property(value = "A sentence for guests.", example = "Sea view", max = 200)
-                Optional<String> note)
+        Optional<String> note)
         implements RecordDocument {
     static final RecordTable<Id, Room> ROWS = RecordTable.of("rooms", Id.class, Room.class);
 
     /** Names a type of room. */
     record Id(
             @Tenant int tenant,
-            @PartitionKey @Property(value = "The hotel.", example = "harbour") String hotelId,
-            @Property(value = "The type of room.", example = "double") String roomType) {}
+
+            @PartitionKey @Property(value = "The hotel.", example = "harbour")
+            String hotelId,
+
+            @Property(value = "The type of room.", example = "double")
+            String roomType) {}
 
     /** Names a night in a type of room. */
     record NightId(Id room, LocalDate date) {}
 
     /** A night in which rooms are taken. */
     record Night(NightId id, int taken) {
-        static final RecordTable<NightId, Night> ROWS =
-                RecordTable.of("nights", NightId.class, Night.class);
+        static final RecordTable<NightId, Night> ROWS = RecordTable.of("nights", NightId.class, Night.class);
     }
 }

@@ -42,8 +42,6 @@ final class Rooms {
     }
 
     private static long end(Reservation reservation) {
-        return reservation.status() == Reservation.Status.HELD
-                ? reservation.expiresAtNanos()
-                : NEVER;
+        return reservation.status() == Reservation.Status.HELD ? reservation.expiresAtNanos() : NEVER;
     }
 }

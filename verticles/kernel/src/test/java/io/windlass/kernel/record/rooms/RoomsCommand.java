@@ -31,8 +31,9 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
     record Reserve(
             Reservation.Id reservation,
             Reservation.Stay stay,
+
             @Property(value = "How long it is kept.", example = "3", max = 30, defaultValue = "3")
-                    int holdDays)
+            int holdDays)
             implements RoomsCommand, OnceCommand<Rooms> {
         private static final long NANOS_PER_DAY = 86_400_000_000_000L;
 
@@ -67,8 +68,7 @@ sealed interface RoomsCommand extends RecordCommand<Rooms> {
             if (stay.nights(reservation).anyMatch(night -> state.taken(night) >= count)) {
                 return Outcome.refused(RoomsRejection.SOLD_OUT);
             }
-            return Outcome.logged(
-                    new RoomsEvent.Reserved(this, room.get().price() * stay.nights()));
+            return Outcome.logged(new RoomsEvent.Reserved(this, room.get().price() * stay.nights()));
         }
 
         Reservation made(long total, Moment moment) {

@@ -27,23 +27,18 @@ public final class RoomsFeature implements Feature<Rooms> {
     private static final String RESERVATIONS = "/v1/hotels/{hotel_id}/reservations";
     private static final String RESERVATION = RESERVATIONS + "/{reservation_id}";
 
-    private static final Endpoint<Rooms> RESERVE =
-            post(9_004, RESERVATIONS, WRITE, "Reserves a room")
-                    .submits(RoomsCommand.Reserve.class, Reservation.class, Answer.Success.CREATED);
+    private static final Endpoint<Rooms> RESERVE = post(9_004, RESERVATIONS, WRITE, "Reserves a room")
+            .submits(RoomsCommand.Reserve.class, Reservation.class, Answer.Success.CREATED);
 
-    private static final List<Endpoint<Rooms>> ENDPOINTS =
-            List.of(
-                    put(9_001, ROOM, OPERATE, "Sets a type of room")
-                            .submits(RoomsCommand.PutRoom.class, Room.class),
-                    get(9_002, ROOM, READ, "Shows a type of room")
-                            .asks(RoomsQuestion.ShowRoom.class, Room.class),
-                    RESERVE,
-                    post(9_007, RESERVATIONS + "/batch", WRITE, "Reserves many rooms")
-                            .batches("reservations", RESERVE),
-                    get(9_005, RESERVATION, READ, "Shows a reservation")
-                            .asks(RoomsQuestion.ShowReservation.class, Reservation.class),
-                    delete(9_006, RESERVATION, WRITE, "Cancels a reservation")
-                            .submits(RoomsCommand.Cancel.class, Reservation.class));
+    private static final List<Endpoint<Rooms>> ENDPOINTS = List.of(
+            put(9_001, ROOM, OPERATE, "Sets a type of room").submits(RoomsCommand.PutRoom.class, Room.class),
+            get(9_002, ROOM, READ, "Shows a type of room").asks(RoomsQuestion.ShowRoom.class, Room.class),
+            RESERVE,
+            post(9_007, RESERVATIONS + "/batch", WRITE, "Reserves many rooms").batches("reservations", RESERVE),
+            get(9_005, RESERVATION, READ, "Shows a reservation")
+                    .asks(RoomsQuestion.ShowReservation.class, Reservation.class),
+            delete(9_006, RESERVATION, WRITE, "Cancels a reservation")
+                    .submits(RoomsCommand.Cancel.class, Reservation.class));
 
     @Override
     public String name() {

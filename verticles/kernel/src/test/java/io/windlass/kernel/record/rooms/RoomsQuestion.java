@@ -18,8 +18,7 @@ sealed interface RoomsQuestion extends Question<Rooms> {
     record ShowReservation(Reservation.Id reservation) implements RoomsQuestion {
         @Override
         public Finding<Rooms> ask(Rooms committed, Moment now) {
-            return Finding.found(
-                    committed.reservations.find(reservation), RoomsRejection.RESERVATION_NOT_FOUND);
+            return Finding.found(committed.reservations.find(reservation), RoomsRejection.RESERVATION_NOT_FOUND);
         }
     }
 }

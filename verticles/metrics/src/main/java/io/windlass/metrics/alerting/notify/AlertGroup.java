@@ -26,16 +26,7 @@ public record AlertGroup(
 
     /** Some of the alerts; {@code suffix} gives their messages ids of their own. */
     AlertGroup with(List<GroupedAlert> some, String suffix) {
-        return new AlertGroup(
-                receiver,
-                key,
-                groupKey,
-                labels,
-                some,
-                sequence + suffix,
-                externalUrl,
-                now,
-                isFormat3);
+        return new AlertGroup(receiver, key, groupKey, labels, some, sequence + suffix, externalUrl, now, isFormat3);
     }
 
     boolean isFiring() {

@@ -12,29 +12,22 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** What integrations inherit: the section {@code global}, and the templates. */
-record Defaults(
-        HttpOptions http,
-        Smarthost smtp,
-        Secret slackUrl,
-        String pagerDutyUrl,
-        TemplateLibrary library) {
+record Defaults(HttpOptions http, Smarthost smtp, Secret slackUrl, String pagerDutyUrl, TemplateLibrary library) {
 
     private static final Pattern OTHER_INTEGRATION =
-            Pattern.compile(
-                    "(?:opsgenie|wechat|victorops|telegram|webex|jira|rocketchat|mattermost)_\\w+");
+            Pattern.compile("(?:opsgenie|wechat|victorops|telegram|webex|jira|rocketchat|mattermost)_\\w+");
 
     private static final int ITEMS_MAX = 50;
 
     static Defaults read(Section global, TemplateLibrary library) {
-        Defaults defaults =
-                new Defaults(
-                        options(global),
-                        Smarthost.NONE.with(global, "smtp_"),
-                        secretUrl(global, "slack_api_url"),
-                        global.has("pagerduty_url")
-                                ? HttpConfig.url(global, "pagerduty_url")
-                                : "https://events.pagerduty.com/v2/enqueue",
-                        library);
+        Defaults defaults = new Defaults(
+                options(global),
+                Smarthost.NONE.with(global, "smtp_"),
+                secretUrl(global, "slack_api_url"),
+                global.has("pagerduty_url")
+                        ? HttpConfig.url(global, "pagerduty_url")
+                        : "https://events.pagerduty.com/v2/enqueue",
+                library);
         // The reader of the routes takes this member.
         global.has("resolve_timeout");
         global.names().stream()
@@ -61,9 +54,7 @@ record Defaults(
             config.warn("timeout", "an attempt may take 20 seconds");
         }
         // Even an empty one keeps the global login away from this service.
-        return config.has("http_config") || config.node().hasNonNull("http_config")
-                ? options(config)
-                : http;
+        return config.has("http_config") || config.node().hasNonNull("http_config") ? options(config) : http;
     }
 
     /** The URL in the member {@code name}, or in the file {@code name_file}; may be empty. */
@@ -126,8 +117,7 @@ record Defaults(
     }
 
     /** The expanded fields that are not empty, each cut to {@code most} characters. */
-    static Map<String, Object> expanded(
-            Map<String, String> templates, TemplateLibrary.Fields fields, int most) {
+    static Map<String, Object> expanded(Map<String, String> templates, TemplateLibrary.Fields fields, int most) {
         Map<String, Object> texts = new LinkedHashMap<>();
         templates.forEach((name, text) -> texts.put(name, Texts.cut(fields.text(text), most)));
         texts.values().removeIf(""::equals);

@@ -19,8 +19,7 @@ import java.util.TreeMap;
  * @param letter of templates
  * @param relay empty for the node's
  */
-record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibrary library)
-        implements Channel {
+record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibrary library) implements Channel {
 
     private static final int LIST_CHARS_MAX = 5_000;
 
@@ -35,16 +34,13 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
                             + " own; without them mail goes through the node's relay");
         }
         String subject = headers.remove("Subject");
-        Letter letter =
-                new Letter(
-                        host.relay().isEmpty()
-                                ? ""
-                                : addresses(config, "from", host.from(), defaults),
-                        addresses(config, "to", "", defaults),
-                        subject == null ? "{{ template \"email.default.subject\" . }}" : subject,
-                        headers,
-                        defaults.field(config, "text", ""),
-                        defaults.field(config, "html", "{{ template \"email.default.html\" . }}"));
+        Letter letter = new Letter(
+                host.relay().isEmpty() ? "" : addresses(config, "from", host.from(), defaults),
+                addresses(config, "to", "", defaults),
+                subject == null ? "{{ template \"email.default.subject\" . }}" : subject,
+                headers,
+                defaults.field(config, "text", ""),
+                defaults.field(config, "html", "{{ template \"email.default.html\" . }}"));
         return new EmailChannel(letter, host.relay(), defaults.library());
     }
 
@@ -54,16 +50,14 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
 
     private static Map<String, String> headers(Section given, Defaults defaults) {
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        defaults.fields(given, given.names())
-                .forEach(
-                        (name, text) -> {
-                            if (!name.matches("(?i)(?!content-|mime-)[!-9;-~]{1,76}")) {
-                                throw given.invalid(name, "this header cannot be set");
-                            }
-                            if (headers.put(name, text) != null) {
-                                throw given.invalid(name, "this header is given twice");
-                            }
-                        });
+        defaults.fields(given, given.names()).forEach((name, text) -> {
+            if (!name.matches("(?i)(?!content-|mime-)[!-9;-~]{1,76}")) {
+                throw given.invalid(name, "this header cannot be set");
+            }
+            if (headers.put(name, text) != null) {
+                throw given.invalid(name, "this header is given twice");
+            }
+        });
         return headers;
     }
 
@@ -91,14 +85,13 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
         String to = Texts.line(fields.text(letter.to()), LIST_CHARS_MAX);
         Map<String, String> headers = new TreeMap<>();
         letter.headers().forEach((name, text) -> headers.put(name, line(text, fields)));
-        Letter rendered =
-                new Letter(
-                        line(letter.from(), fields),
-                        to,
-                        line(letter.subject(), fields),
-                        headers,
-                        fields.text(letter.text()),
-                        fields.html(letter.html()));
+        Letter rendered = new Letter(
+                line(letter.from(), fields),
+                to,
+                line(letter.subject(), fields),
+                headers,
+                fields.text(letter.text()),
+                fields.html(letter.html()));
         return Draft.one(to, Json.write(rendered));
     }
 
@@ -114,13 +107,7 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
             rendered.headers().keySet().removeIf(name -> name.matches("(?i)from|sender"));
         }
         String from = rendered.from().isEmpty() ? letter.from() : rendered.from();
-        return new Letter(
-                        from,
-                        rendered.to(),
-                        rendered.subject(),
-                        rendered.headers(),
-                        rendered.text(),
-                        rendered.html())
+        return new Letter(from, rendered.to(), rendered.subject(), rendered.headers(), rendered.text(), rendered.html())
                 .call(attempt, relay);
     }
 }

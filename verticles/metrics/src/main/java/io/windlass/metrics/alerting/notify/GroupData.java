@@ -57,7 +57,8 @@ final class GroupData {
         Map<String, Object> json = json(group, quoted(group.receiver()));
         Map<String, Object> fields = capitalized(json);
         fields.put("Alerts", group.alerts().stream().map(GroupData::struct).toList());
-        long steps = Math.min(STEPS_MAX, STEPS + STEPS_PER_ALERT * group.alerts().size());
+        long steps =
+                Math.min(STEPS_MAX, STEPS + STEPS_PER_ALERT * group.alerts().size());
         return library.over(new TemplateStruct(fields, json), group.now(), steps);
     }
 
@@ -72,10 +73,7 @@ final class GroupData {
 
     private static Map<String, Object> capitalized(Map<String, Object> json) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        json.forEach(
-                (name, value) ->
-                        fields.put(
-                                Character.toUpperCase(name.charAt(0)) + name.substring(1), value));
+        json.forEach((name, value) -> fields.put(Character.toUpperCase(name.charAt(0)) + name.substring(1), value));
         return fields;
     }
 

@@ -28,15 +28,13 @@ public record GroupedAlert(
     private static final long FRAME_CHARS = 200;
 
     /** The order of Alertmanager: by job, by instance, then by all labels. */
-    static final Comparator<GroupedAlert> ORDER =
-            by("job")
-                    .thenComparing(by("instance"))
-                    .thenComparingInt(alert -> alert.labels.size())
-                    .thenComparing(GroupedAlert::compareLabels);
+    static final Comparator<GroupedAlert> ORDER = by("job")
+            .thenComparing(by("instance"))
+            .thenComparingInt(alert -> alert.labels.size())
+            .thenComparing(GroupedAlert::compareLabels);
 
     private static Comparator<GroupedAlert> by(String label) {
-        return Comparator.comparing(
-                alert -> alert.labels.get(label), Comparator.nullsLast(String::compareTo));
+        return Comparator.comparing(alert -> alert.labels.get(label), Comparator.nullsLast(String::compareTo));
     }
 
     private static int compareLabels(GroupedAlert one, GroupedAlert other) {
@@ -73,10 +71,7 @@ public record GroupedAlert(
 
     /** About the length of its text. */
     long chars() {
-        return FRAME_CHARS
-                + labels.toString().length()
-                + annotations.toString().length()
-                + generatorUrl.length();
+        return FRAME_CHARS + labels.toString().length() + annotations.toString().length() + generatorUrl.length();
     }
 
     GroupedAlert withoutAnnotations() {

@@ -41,11 +41,10 @@ public final class Integration {
      * Alerts that are too many for one message go into several.
      */
     public List<Notification> notifications(AlertGroup group) {
-        List<GroupedAlert> wanted =
-                group.alerts().stream()
-                        .filter(alert -> sendsResolved || alert.firing())
-                        .sorted(GroupedAlert.ORDER)
-                        .toList();
+        List<GroupedAlert> wanted = group.alerts().stream()
+                .filter(alert -> sendsResolved || alert.firing())
+                .sorted(GroupedAlert.ORDER)
+                .toList();
         return wanted.isEmpty() ? List.of() : fitted(group.with(wanted, ""));
     }
 
@@ -87,12 +86,13 @@ public final class Integration {
     }
 
     private List<Notification> messages(AlertGroup group) {
-        return channel.drafts(group).stream().map(draft -> message(group, draft)).toList();
+        return channel.drafts(group).stream()
+                .map(draft -> message(group, draft))
+                .toList();
     }
 
     private Notification message(AlertGroup group, Draft draft) {
-        String identity =
-                String.join("\n", group.receiver(), group.key(), group.sequence(), key, draft.to());
+        String identity = String.join("\n", group.receiver(), group.key(), group.sequence(), key, draft.to());
         long at = group.now() + draft.delayMillis();
         return new Notification(
                 "msg_" + Texts.sha256(identity).substring(0, ID_CHARS),

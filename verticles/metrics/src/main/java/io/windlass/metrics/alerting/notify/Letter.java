@@ -21,13 +21,7 @@ import java.util.regex.Pattern;
  * @param to addresses as people write them, with commas between
  * @param headers beside the subject
  */
-record Letter(
-        String from,
-        String to,
-        String subject,
-        Map<String, String> headers,
-        String text,
-        String html) {
+record Letter(String from, String to, String subject, Map<String, String> headers, String text, String html) {
 
     private static final int RECIPIENTS_MAX = 50;
 
@@ -35,22 +29,18 @@ record Letter(
 
     /** {@code Name <a@b>} with or without quotes, or {@code a@b (comment)}, up to a comma. */
     private static final Pattern MAILBOX =
-            Pattern.compile(
-                    "\\s*+(?:(?:\"([^\"\\\\]{0,200}+)\"|([^\"<>,@\\\\]{0,200}+))\\s*+<("
-                            + ADDRESS
-                            + ")>|("
-                            + ADDRESS
-                            + ")(?:\\s*+\\([^()]{0,200}+\\))?)\\s*+(?:,\\s*+|$)");
+            Pattern.compile("\\s*+(?:(?:\"([^\"\\\\]{0,200}+)\"|([^\"<>,@\\\\]{0,200}+))\\s*+<("
+                    + ADDRESS
+                    + ")>|("
+                    + ADDRESS
+                    + ")(?:\\s*+\\([^()]{0,200}+\\))?)\\s*+(?:,\\s*+|$)");
 
     private record Mailbox(String name, String address) {
         String header() {
             if (name.isEmpty()) {
                 return address;
             }
-            return (Mime.isAscii(name) ? '"' + name + '"' : Mime.header(name))
-                    + " <"
-                    + address
-                    + ">";
+            return (Mime.isAscii(name) ? '"' + name + '"' : Mime.header(name)) + " <" + address + ">";
         }
     }
 
@@ -64,18 +54,14 @@ record Letter(
         Matcher next = MAILBOX.matcher(list);
         do {
             if (!next.lookingAt() || all.size() == RECIPIENTS_MAX) {
-                throw new IllegalArgumentException(
-                        "\""
-                                + Texts.line(list, 200)
-                                + "\" is not a list of 1 to "
-                                + RECIPIENTS_MAX
-                                + " mail addresses");
+                throw new IllegalArgumentException("\""
+                        + Texts.line(list, 200)
+                        + "\" is not a list of 1 to "
+                        + RECIPIENTS_MAX
+                        + " mail addresses");
             }
             String name = next.group(1) == null ? next.group(2) : next.group(1);
-            all.add(
-                    name == null
-                            ? new Mailbox("", next.group(4))
-                            : new Mailbox(Texts.line(name, 200), next.group(3)));
+            all.add(name == null ? new Mailbox("", next.group(4)) : new Mailbox(Texts.line(name, 200), next.group(3)));
             next.region(next.end(), list.length());
         } while (next.regionStart() < list.length());
         return all;
@@ -89,9 +75,9 @@ record Letter(
     /** The call that sends it through the tenant's own relay, or else through the node's. */
     MailCall call(Attempt attempt, Optional<MailCall.Relay> own) throws IOException {
         MailCall.Relay relay =
-                own.or(attempt.settings()::relay)
-                        .orElseThrow(() -> new IOException("smtp.host is not set"));
-        Mailbox sender = mailboxes(own.isPresent() ? from : attempt.settings().mailFrom()).get(0);
+                own.or(attempt.settings()::relay).orElseThrow(() -> new IOException("smtp.host is not set"));
+        Mailbox sender = mailboxes(own.isPresent() ? from : attempt.settings().mailFrom())
+                .get(0);
         List<Mailbox> recipients = mailboxes(to);
         String domain = sender.address().substring(sender.address().indexOf('@') + 1);
         Map<String, String> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -106,7 +92,8 @@ record Letter(
         all.put("X-Message-Id", attempt.message().id());
         headers.forEach((name, value) -> all.put(name, header(name, value)));
         StringBuilder content = new StringBuilder("MIME-Version: 1.0\n");
-        all.forEach((name, value) -> content.append(name).append(": ").append(value).append('\n'));
+        all.forEach(
+                (name, value) -> content.append(name).append(": ").append(value).append('\n'));
         return new MailCall(
                 own.isPresent() ? attempt.tenant() : HttpCall.OF_SETTINGS,
                 relay,

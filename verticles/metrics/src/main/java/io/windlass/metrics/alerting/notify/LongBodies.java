@@ -39,7 +39,8 @@ public final class LongBodies {
             String part = packed.substring(from, Math.min(packed.length(), from + PART_CHARS));
             all.add(new Notification(id, Notification.Way.PART, "", "", "", "", "", part, 0, 0, 0));
         }
-        all.add(message.with("", new Notification.Parts(all.size(), message.body().length())));
+        all.add(message.with(
+                "", new Notification.Parts(all.size(), message.body().length())));
         return all;
     }
 

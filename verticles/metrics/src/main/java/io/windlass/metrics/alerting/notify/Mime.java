@@ -58,8 +58,7 @@ final class Mime {
     }
 
     private static String part(String type, String text) {
-        boolean isPlain =
-                text.lines().allMatch(line -> line.length() <= LINE_CHARS_MAX && isAscii(line));
+        boolean isPlain = text.lines().allMatch(line -> line.length() <= LINE_CHARS_MAX && isAscii(line));
         return "Content-Type: text/"
                 + type
                 + "; charset=utf-8\nContent-Transfer-Encoding: "

@@ -46,9 +46,7 @@ public record Notification(
             int attempts,
             long firstAt,
             long nextAt) {
-        this(
-                id, way, group, receiver, to, secret, subject, body, attempts, firstAt, nextAt,
-                null, null);
+        this(id, way, group, receiver, to, secret, subject, body, attempts, firstAt, nextAt, null, null);
     }
 
     /** The number of parts of a body, and its length. */
@@ -76,8 +74,7 @@ public record Notification(
      * delivery.
      */
     private static final Retry.Plan PLAN =
-            new Retry.Plan(
-                    10_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, 86_400_000_000_000L);
+            new Retry.Plan(10_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, 86_400_000_000_000L);
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -119,9 +116,7 @@ public record Notification(
 
     /** The length of the whole body. */
     public int chars() {
-        return parts == null
-                ? body.length()
-                : Math.max(0, Math.min(parts.chars(), LongBodies.CHARS_MAX));
+        return parts == null ? body.length() : Math.max(0, Math.min(parts.chars(), LongBodies.CHARS_MAX));
     }
 
     /** Whether an entry of the log holds it, also when its count of attempts gains digits. */

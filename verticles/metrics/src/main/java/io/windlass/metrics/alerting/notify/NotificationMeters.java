@@ -18,8 +18,7 @@ public final class NotificationMeters {
     private final Map<String, Counts> all = new LinkedHashMap<>();
 
     public NotificationMeters() {
-        for (Way way :
-                List.of(Way.EMAIL, Way.WEBHOOK, Way.PHONE, Way.SLACK, Way.PAGERDUTY, Way.EVENT)) {
+        for (Way way : List.of(Way.EMAIL, Way.WEBHOOK, Way.PHONE, Way.SLACK, Way.PAGERDUTY, Way.EVENT)) {
             add(way.word());
         }
         add(ALERTMANAGER);
@@ -38,31 +37,20 @@ public final class NotificationMeters {
     }
 
     public void register(MeterRegistry registry) {
-        all.forEach(
-                (integration, counts) -> {
-                    counter(
-                                    "windlass.notifications",
-                                    "Attempts to send a notification",
-                                    counts.attempts())
-                            .tag("integration", integration)
-                            .register(registry);
-                    counter(
-                                    "windlass.notifications.failed",
-                                    "Attempts that have failed",
-                                    counts.failed())
-                            .tag("integration", integration)
-                            .register(registry);
-                    counter(
-                                    "windlass.notifications.dropped",
-                                    "Notifications that were given up",
-                                    counts.dropped())
-                            .tag("integration", integration)
-                            .register(registry);
-                });
+        all.forEach((integration, counts) -> {
+            counter("windlass.notifications", "Attempts to send a notification", counts.attempts())
+                    .tag("integration", integration)
+                    .register(registry);
+            counter("windlass.notifications.failed", "Attempts that have failed", counts.failed())
+                    .tag("integration", integration)
+                    .register(registry);
+            counter("windlass.notifications.dropped", "Notifications that were given up", counts.dropped())
+                    .tag("integration", integration)
+                    .register(registry);
+        });
     }
 
-    private static FunctionCounter.Builder<LongAdder> counter(
-            String name, String description, LongAdder count) {
+    private static FunctionCounter.Builder<LongAdder> counter(String name, String description, LongAdder count) {
         return FunctionCounter.builder(name, count, LongAdder::sum).description(description);
     }
 }

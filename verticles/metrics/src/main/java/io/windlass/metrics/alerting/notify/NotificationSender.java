@@ -27,8 +27,7 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
      * @param isRefused whether another attempt is pointless
      * @param retryAfterSeconds the pause that the other side has asked for, or 0
      */
-    public record Sent(
-            boolean isDelivered, boolean isRefused, String words, long retryAfterSeconds) {
+    public record Sent(boolean isDelivered, boolean isRefused, String words, long retryAfterSeconds) {
         public static Sent failed(String words) {
             return new Sent(false, false, words, 0);
         }
@@ -59,15 +58,9 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
         OutboundCall call;
         try {
             Notification whole = LongBodies.joined(message, messages);
-            call =
-                    message.way() == Way.EVENT
-                            ? new Announcement(
-                                    tenant,
-                                    whole.id(),
-                                    whole.to(),
-                                    document(Json.tree(whole.body())))
-                            : channel(message, receiver)
-                                    .call(new Channel.Attempt(tenant, whole, settings, nowMillis));
+            call = message.way() == Way.EVENT
+                    ? new Announcement(tenant, whole.id(), whole.to(), document(Json.tree(whole.body())))
+                    : channel(message, receiver).call(new Channel.Attempt(tenant, whole, settings, nowMillis));
         } catch (IOException missing) {
             onSent.accept(Sent.failed(missing.getMessage()));
             return;
@@ -100,9 +93,7 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
         // The Web API of Slack refuses with the status 200.
         if (way == Way.SLACK && result.isSuccess() && Boolean.FALSE.equals(body.get("ok"))) {
             String error = Texts.line(String.valueOf(body.get("error")), WORDS_CHARS_MAX);
-            boolean mayPass =
-                    error.matches(
-                            "rate_?limited|internal_error|service_unavailable|request_timeout");
+            boolean mayPass = error.matches("rate_?limited|internal_error|service_unavailable|request_timeout");
             return new Sent(false, !mayPass, error, result.retryAfterSeconds());
         }
         Sent sent = Sent.of(result);
@@ -119,16 +110,13 @@ public record NotificationSender(Outside outside, NotifierSettings settings) {
     }
 
     private static Document document(JsonNode object) {
-        return out ->
-                object.properties()
-                        .forEach(
-                                one -> {
-                                    JsonNode value = one.getValue();
-                                    if (value.isObject()) {
-                                        out.object(one.getKey(), document(value));
-                                    } else {
-                                        out.text(one.getKey(), value.asText());
-                                    }
-                                });
+        return out -> object.properties().forEach(one -> {
+            JsonNode value = one.getValue();
+            if (value.isObject()) {
+                out.object(one.getKey(), document(value));
+            } else {
+                out.text(one.getKey(), value.asText());
+            }
+        });
     }
 }

@@ -10,8 +10,7 @@ import java.util.Optional;
  * @param mailFrom the address that mail through {@code relay} comes from
  * @param externalUrl the address of the node in links; may be empty
  */
-public record NotifierSettings(
-        Optional<MailCall.Relay> relay, String mailFrom, Phone phone, String externalUrl) {
+public record NotifierSettings(Optional<MailCall.Relay> relay, String mailFrom, Phone phone, String externalUrl) {
 
     /**
      * A voice provider.

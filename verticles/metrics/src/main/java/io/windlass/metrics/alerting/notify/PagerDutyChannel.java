@@ -27,12 +27,11 @@ final class PagerDutyChannel implements Channel {
     /** PagerDuty takes 512,000 bytes; the rest is for the routing key. */
     private static final int EVENT_BYTES_MAX = 511_000;
 
-    private static final Map<String, String> DETAILS =
-            Map.of(
-                    "firing", "{{ template \"pagerduty.default.instances\" .Alerts.Firing }}",
-                    "resolved", "{{ template \"pagerduty.default.instances\" .Alerts.Resolved }}",
-                    "num_firing", "{{ len .Alerts.Firing }}",
-                    "num_resolved", "{{ len .Alerts.Resolved }}");
+    private static final Map<String, String> DETAILS = Map.of(
+            "firing", "{{ template \"pagerduty.default.instances\" .Alerts.Firing }}",
+            "resolved", "{{ template \"pagerduty.default.instances\" .Alerts.Resolved }}",
+            "num_firing", "{{ len .Alerts.Firing }}",
+            "num_resolved", "{{ len .Alerts.Resolved }}");
 
     private final String url;
     private final Secret routingKey;
@@ -71,13 +70,11 @@ final class PagerDutyChannel implements Channel {
     private static Secret routingKey(Section config, Defaults defaults) {
         Secret key = HttpConfig.secret(config, "routing_key");
         defaults.field(config, "routing_key", "");
-        List<String> old =
-                List.of("service_key", "service_key_file").stream().filter(config::has).toList();
+        List<String> old = List.of("service_key", "service_key_file").stream()
+                .filter(config::has)
+                .toList();
         old.forEach(
-                name ->
-                        config.unsupported(
-                                name,
-                                "the Events API v1 is not supported: give the key as routing_key"));
+                name -> config.unsupported(name, "the Events API v1 is not supported: give the key as routing_key"));
         if (key.isEmpty() && old.isEmpty()) {
             throw config.invalid("routing_key", "it is missing");
         }
@@ -120,8 +117,7 @@ final class PagerDutyChannel implements Channel {
         putItems(body, "images", images, "src", fields);
         putItems(body, "links", links, "href", fields);
         Map<String, String> custom = new TreeMap<>();
-        details.forEach(
-                (name, text) -> custom.put(name, Texts.cut(fields.text(text), EVENT_BYTES_MAX)));
+        details.forEach((name, text) -> custom.put(name, Texts.cut(fields.text(text), EVENT_BYTES_MAX)));
         shown.put("custom_details", custom);
         // The details are cut rather than dropped, so the counts and the first alerts arrive.
         for (int most = EVENT_BYTES_MAX; most > 1 && isTooLong(body); most /= 2) {
@@ -136,16 +132,11 @@ final class PagerDutyChannel implements Channel {
     }
 
     private static void putItems(
-            Map<String, Object> body,
-            String name,
-            List<Map<String, String>> items,
-            String needed,
-            Fields fields) {
-        List<Map<String, Object>> shown =
-                items.stream()
-                        .map(item -> Defaults.expanded(item, fields, LINK_CHARS_MAX))
-                        .filter(item -> item.containsKey(needed))
-                        .toList();
+            Map<String, Object> body, String name, List<Map<String, String>> items, String needed, Fields fields) {
+        List<Map<String, Object>> shown = items.stream()
+                .map(item -> Defaults.expanded(item, fields, LINK_CHARS_MAX))
+                .filter(item -> item.containsKey(needed))
+                .toList();
         if (!shown.isEmpty()) {
             body.put(name, shown);
         }

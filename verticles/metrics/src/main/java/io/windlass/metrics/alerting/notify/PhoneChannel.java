@@ -59,28 +59,20 @@ record PhoneChannel(List<String> numbers, long pauseMillis) implements Channel {
         if (!phone.token().isEmpty()) {
             headers.put("Authorization", "Bearer " + phone.token().text());
         }
-        String body =
-                Json.write(
-                        Map.of("to", message.to(), "from", phone.from(), "text", message.body()));
+        String body = Json.write(Map.of("to", message.to(), "from", phone.from(), "text", message.body()));
         return new HttpCall("POST", phone.url(), headers, body, HttpCall.OF_SETTINGS);
     }
 
     private static HttpCall twilio(NotifierSettings.Phone phone, Notification message) {
-        String said =
-                message.body()
-                        .replaceAll("[\\p{Cntrl}\\p{Cs}\\x{FFFE}\\x{FFFF}]", " ")
-                        .replace("&", "&amp;")
-                        .replace("<", "&lt;")
-                        .replace(">", "&gt;");
+        String said = message.body()
+                .replaceAll("[\\p{Cntrl}\\p{Cs}\\x{FFFE}\\x{FFFF}]", " ")
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;");
         String twiml = "<Response><Say loop=\"2\">" + said + "</Say></Response>";
         String to = message.to().startsWith("+") ? message.to() : "+" + message.to();
-        String form =
-                "To=" + encoded(to) + "&From=" + encoded(phone.from()) + "&Twiml=" + encoded(twiml);
-        String url =
-                phone.url().replaceFirst("/+$", "")
-                        + "/2010-04-01/Accounts/"
-                        + phone.account()
-                        + "/Calls.json";
+        String form = "To=" + encoded(to) + "&From=" + encoded(phone.from()) + "&Twiml=" + encoded(twiml);
+        String url = phone.url().replaceFirst("/+$", "") + "/2010-04-01/Accounts/" + phone.account() + "/Calls.json";
         HttpOptions.Login login = new HttpOptions.Basic(Secret.of(phone.account()), phone.token());
         Map<String, String> headers = Map.of("Content-Type", "application/x-www-form-urlencoded");
         return new HttpCall("POST", url, headers, form, HttpCall.OF_SETTINGS)

@@ -20,25 +20,22 @@ public final class Receivers {
     private static final String CONFIGS = "_configs";
 
     /** A kind of integration, with Alertmanager's default of {@code send_resolved}. */
-    private record Kind(
-            String name, boolean sendsResolved, BiFunction<Section, Defaults, Channel> reader) {}
+    private record Kind(String name, boolean sendsResolved, BiFunction<Section, Defaults, Channel> reader) {}
 
-    private static final List<Kind> KINDS =
-            List.of(
-                    new Kind("webhook", true, WebhookChannel::read),
-                    new Kind("email", false, EmailChannel::read),
-                    new Kind("pagerduty", true, PagerDutyChannel::read),
-                    new Kind("slack", false, SlackChannel::read));
+    private static final List<Kind> KINDS = List.of(
+            new Kind("webhook", true, WebhookChannel::read),
+            new Kind("email", false, EmailChannel::read),
+            new Kind("pagerduty", true, PagerDutyChannel::read),
+            new Kind("slack", false, SlackChannel::read));
 
-    private static final Set<String> SECRET =
-            Set.of(
-                    "api_url",
-                    "slack_api_url",
-                    "routing_key",
-                    "auth_password",
-                    "auth_secret",
-                    "smtp_auth_password",
-                    "smtp_auth_secret");
+    private static final Set<String> SECRET = Set.of(
+            "api_url",
+            "slack_api_url",
+            "routing_key",
+            "auth_password",
+            "auth_secret",
+            "smtp_auth_password",
+            "smtp_auth_secret");
 
     private final TemplateFiles templates;
 
@@ -95,10 +92,11 @@ public final class Receivers {
             TemplateLibrary library = templates.all();
             all.addAll(configured(body, Defaults.read(Section.of(Json.tree("{}")), library)));
         }
-        if (all.isEmpty() && forms.alertmanager() == null && body.unsupportedMembers().isEmpty()) {
-            throw AlertingException.invalid(
-                    "a receiver needs email, webhook, phone or alertmanager, or email_configs,"
-                            + " webhook_configs, slack_configs or pagerduty_configs");
+        if (all.isEmpty()
+                && forms.alertmanager() == null
+                && body.unsupportedMembers().isEmpty()) {
+            throw AlertingException.invalid("a receiver needs email, webhook, phone or alertmanager, or email_configs,"
+                    + " webhook_configs, slack_configs or pagerduty_configs");
         }
         return new Receiver(List.copyOf(all), forms.alertmanager());
     }
@@ -130,8 +128,7 @@ public final class Receivers {
         for (Kind kind : KINDS) {
             List<Section> configs = receiver.sections(kind.name() + CONFIGS);
             if (configs.size() > CONFIGS_MAX) {
-                throw receiver.invalid(
-                        kind.name() + CONFIGS, "it may have " + CONFIGS_MAX + " items");
+                throw receiver.invalid(kind.name() + CONFIGS, "it may have " + CONFIGS_MAX + " items");
             }
             for (int i = 0; i < configs.size(); i++) {
                 Section config = configs.get(i);

@@ -19,8 +19,7 @@ record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanag
 
     private static final int TARGETS_MAX = 20;
     private static final int URL_CHARS_MAX = 500;
-    private static final Pattern ADDRESS =
-            Pattern.compile("[^\\s@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}");
+    private static final Pattern ADDRESS = Pattern.compile("[^\\s@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}");
     private static final Pattern NUMBER = Pattern.compile("\\+?[0-9]{3,20}");
 
     /** Mail to all of these addresses. */
@@ -79,23 +78,19 @@ record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanag
             all.add(new Integration("webhook", true, WebhookChannel.of(webhook.url(), secret)));
         }
         if (phone != null) {
-            all.add(
-                    new Integration(
-                            "phone", false, new PhoneChannel(phone.to(), phone.pauseMillis())));
+            all.add(new Integration("phone", false, new PhoneChannel(phone.to(), phone.pauseMillis())));
         }
         return all;
     }
 
     private static void check(String name, List<String> values, Pattern pattern) {
-        boolean sound =
-                values != null
-                        && !values.isEmpty()
-                        && values.size() <= TARGETS_MAX
-                        && values.stream()
-                                .allMatch(one -> one != null && pattern.matcher(one).matches());
+        boolean sound = values != null
+                && !values.isEmpty()
+                && values.size() <= TARGETS_MAX
+                && values.stream()
+                        .allMatch(one -> one != null && pattern.matcher(one).matches());
         if (!sound) {
-            throw AlertingException.invalid(
-                    name + " must be a list of 1 to " + TARGETS_MAX + " valid recipients");
+            throw AlertingException.invalid(name + " must be a list of 1 to " + TARGETS_MAX + " valid recipients");
         }
     }
 
@@ -103,6 +98,8 @@ record ShortForms(Email email, Webhook webhook, Phone phone, Receiver.Alertmanag
         if (text != null && Urls.hasMask(text)) {
             throw AlertingException.invalid(Urls.maskRefusal("url"));
         }
-        return text != null && text.length() <= URL_CHARS_MAX && HttpUrl.read(text).isPresent();
+        return text != null
+                && text.length() <= URL_CHARS_MAX
+                && HttpUrl.read(text).isPresent();
     }
 }

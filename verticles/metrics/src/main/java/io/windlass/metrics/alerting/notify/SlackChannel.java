@@ -49,10 +49,7 @@ final class SlackChannel implements Channel {
         this.http = defaults.http(config);
         this.library = defaults.library();
         this.linksNames = config.flag("link_names", false);
-        this.markdownIn =
-                config.has("mrkdwn_in")
-                        ? config.texts("mrkdwn_in")
-                        : List.of("fallback", "pretext", "text");
+        this.markdownIn = config.has("mrkdwn_in") ? config.texts("mrkdwn_in") : List.of("fallback", "pretext", "text");
     }
 
     static SlackChannel read(Section config, Defaults defaults) {
@@ -62,8 +59,7 @@ final class SlackChannel implements Channel {
         for (String name : List.of("username", "icon_emoji", "icon_url")) {
             slack.message.put(name, defaults.field(config, name, usual(name)));
         }
-        for (String name :
-                "title title_link pretext text fallback callback_id footer color".split(" ", -1)) {
+        for (String name : "title title_link pretext text fallback callback_id footer color".split(" ", -1)) {
             slack.attachment.put(name, defaults.field(config, name, usual(name)));
         }
         slack.attachment.putAll(defaults.fields(config, List.of("image_url", "thumb_url")));
@@ -84,14 +80,12 @@ final class SlackChannel implements Channel {
 
     private static Action action(Section action, Defaults defaults) {
         Defaults.require(action, "type", "text", action.has("name") ? "name" : "url");
-        Map<String, String> texts =
-                defaults.fields(action, List.of("type", "text", "url", "style", "name", "value"));
+        Map<String, String> texts = defaults.fields(action, List.of("type", "text", "url", "style", "name", "value"));
         Map<String, String> question = Map.of();
         if (action.has("confirm")) {
             Section confirm = action.section("confirm");
             Defaults.require(confirm, "text");
-            question =
-                    defaults.fields(confirm, List.of("text", "title", "ok_text", "dismiss_text"));
+            question = defaults.fields(confirm, List.of("text", "title", "ok_text", "dismiss_text"));
             confirm.end();
         }
         action.end();
@@ -117,8 +111,7 @@ final class SlackChannel implements Channel {
         }
         Map<String, Object> shown = Defaults.expanded(attachment, fields, TEXT_CHARS_MAX);
         shown.computeIfPresent("title", (name, text) -> Texts.cut((String) text, TITLE_CHARS_MAX));
-        List.of("text", "fallback", "callback_id", "footer")
-                .forEach(name -> shown.putIfAbsent(name, ""));
+        List.of("text", "fallback", "callback_id", "footer").forEach(name -> shown.putIfAbsent(name, ""));
         if (!table.isEmpty()) {
             shown.put("fields", table.stream().map(one -> shown(one, fields)).toList());
         }
@@ -148,6 +141,7 @@ final class SlackChannel implements Channel {
     @Override
     public OutboundCall call(Attempt attempt) throws IOException {
         String address = SecretFiles.read(attempt.tenant(), url);
-        return HttpCall.post(attempt.tenant(), address, attempt.message().body()).with(http);
+        return HttpCall.post(attempt.tenant(), address, attempt.message().body())
+                .with(http);
     }
 }

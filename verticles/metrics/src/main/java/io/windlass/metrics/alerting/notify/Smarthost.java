@@ -26,8 +26,7 @@ record Smarthost(
         Optional<Boolean> isImplicit,
         Tls tls) {
 
-    static final Smarthost NONE =
-            new Smarthost("", "", "localhost", Login.NONE, true, Optional.empty(), Tls.USUAL);
+    static final Smarthost NONE = new Smarthost("", "", "localhost", Login.NONE, true, Optional.empty(), Tls.USUAL);
 
     private static final Pattern ADDRESS =
             Pattern.compile("(?:\\[([\\p{XDigit}:.]{2,45})]|([\\w.-]{1,253})):([1-9]\\d{0,4})");
@@ -57,9 +56,7 @@ record Smarthost(
                         text(config, prefix + "auth_identity", login.identity())),
                 config.flag(prefix + "require_tls", requiresTls),
                 config.has(implicit) ? Optional.of(config.flag(implicit, false)) : isImplicit,
-                config.has(prefix + "tls_config")
-                        ? HttpConfig.tls(config.section(prefix + "tls_config"))
-                        : tls);
+                config.has(prefix + "tls_config") ? HttpConfig.tls(config.section(prefix + "tls_config")) : tls);
     }
 
     private static String text(Section config, String name, String inherited) {
@@ -80,8 +77,7 @@ record Smarthost(
         String host = parts.group(1) == null ? parts.group(2) : parts.group(1);
         int port = Integer.parseInt(parts.group(3));
         Security upgrade = requiresTls ? Security.STARTTLS : Security.OPPORTUNISTIC;
-        Security security =
-                isImplicit.orElse(port == MailCall.IMPLICIT_TLS_PORT) ? Security.IMPLICIT : upgrade;
+        Security security = isImplicit.orElse(port == MailCall.IMPLICIT_TLS_PORT) ? Security.IMPLICIT : upgrade;
         return Optional.of(new MailCall.Relay(host, port, security, tls, hello, login));
     }
 }

@@ -70,12 +70,11 @@ public final class TemplateFiles {
         Map<String, String> chosen = new LinkedHashMap<>();
         for (String path : paths) {
             PathMatcher glob = glob(config, path.substring(path.lastIndexOf('/') + 1));
-            List<String> names =
-                    files.keySet().stream().filter(name -> glob.matches(Path.of(name))).toList();
+            List<String> names = files.keySet().stream()
+                    .filter(name -> glob.matches(Path.of(name)))
+                    .toList();
             if (names.isEmpty()) {
-                config.warn(
-                        "templates",
-                        "no file matches " + path + ": upload it to /v1/alert-templates/NAME");
+                config.warn("templates", "no file matches " + path + ": upload it to /v1/alert-templates/NAME");
             }
             names.forEach(chosen::remove);
             names.forEach(name -> chosen.put(name, files.get(name)));
@@ -85,8 +84,7 @@ public final class TemplateFiles {
 
     private static PathMatcher glob(Section config, String glob) {
         if (glob.contains("{") || glob.chars().filter(next -> next == '*').count() > STARS_MAX) {
-            throw config.invalid(
-                    "templates", glob + " may have " + STARS_MAX + " stars, no braces");
+            throw config.invalid("templates", glob + " may have " + STARS_MAX + " stars, no braces");
         }
         try {
             return FileSystems.getDefault().getPathMatcher("glob:" + glob.replace("[^", "[!"));

@@ -19,8 +19,7 @@ import java.util.Map;
  * @param alertsMax 0 for all
  * @param isShort whether it is the short form, whose messages carry the URL and the secret
  */
-record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions http, boolean isShort)
-        implements Channel {
+record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions http, boolean isShort) implements Channel {
 
     static WebhookChannel of(String url, String secret) {
         return new WebhookChannel(Secret.of(url), secret, 0, HttpOptions.PLAIN, true);
@@ -31,8 +30,7 @@ record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions htt
         if (url.isEmpty()) {
             throw config.invalid("url", "it is missing");
         }
-        return new WebhookChannel(
-                url, "", config.number("max_alerts").orElse(0L), defaults.http(config), false);
+        return new WebhookChannel(url, "", config.number("max_alerts").orElse(0L), defaults.http(config), false);
     }
 
     @Override
@@ -43,7 +41,8 @@ record WebhookChannel(Secret url, String secret, long alertsMax, HttpOptions htt
     @Override
     public List<Draft> drafts(AlertGroup group) {
         List<GroupedAlert> all = group.alerts();
-        List<GroupedAlert> told = alertsMax == 0 ? all : all.stream().limit(alertsMax).toList();
+        List<GroupedAlert> told =
+                alertsMax == 0 ? all : all.stream().limit(alertsMax).toList();
         String receiver = isShort ? group.receiver() : GroupData.quoted(group.receiver());
         Map<String, Object> body = GroupData.json(group.with(told, ""), receiver);
         body.put("version", "4");

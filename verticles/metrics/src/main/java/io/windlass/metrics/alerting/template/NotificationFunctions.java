@@ -27,8 +27,7 @@ final class NotificationFunctions {
     private static final Set<String> OF_LISTS = Set.of("Names", "Values", "Firing", "Resolved");
 
     private static final Comparator<String> NAME_FIRST =
-            Comparator.comparing((String name) -> !name.equals("alertname"))
-                    .thenComparing(Comparator.naturalOrder());
+            Comparator.comparing((String name) -> !name.equals("alertname")).thenComparing(Comparator.naturalOrder());
 
     private NotificationFunctions() {}
 
@@ -51,9 +50,7 @@ final class NotificationFunctions {
                         1,
                         1,
                         (given, scope) ->
-                                Duration.between(
-                                        time(given),
-                                        TemplateTimes.time(scope.nowMillis() / 1000.0))));
+                                Duration.between(time(given), TemplateTimes.time(scope.nowMillis() / 1000.0))));
         return all;
     }
 
@@ -89,8 +86,7 @@ final class NotificationFunctions {
         if (value instanceof List<?> list) {
             StringBuilder text = new StringBuilder();
             for (Object item : list) {
-                Template.checkLength(
-                        text.append(text.isEmpty() ? "" : ",").append(json(item, depth + 1)));
+                Template.checkLength(text.append(text.isEmpty() ? "" : ",").append(json(item, depth + 1)));
             }
             return "[" + text + "]";
         }
@@ -107,8 +103,7 @@ final class NotificationFunctions {
     }
 
     static boolean isMethod(Object value, String name) {
-        return (value instanceof Map && OF_LABELS.contains(name))
-                || (value instanceof List && OF_LISTS.contains(name));
+        return (value instanceof Map && OF_LABELS.contains(name)) || (value instanceof List && OF_LISTS.contains(name));
     }
 
     /** Calls a method that {@link #isMethod} accepts. */
@@ -118,8 +113,7 @@ final class NotificationFunctions {
         }
         if (name.equals("Remove")) {
             Map<Object, Object> rest = new TreeMap<>((Map<?, ?>) value);
-            TemplateFunctions.list(arguments.get(0))
-                    .forEach(key -> rest.remove(TemplateValues.text(key)));
+            TemplateFunctions.list(arguments.get(0)).forEach(key -> rest.remove(TemplateValues.text(key)));
             return rest;
         }
         List<?> items = value instanceof Map<?, ?> labels ? pairs(labels) : (List<?>) value;
@@ -129,7 +123,9 @@ final class NotificationFunctions {
             case "Values" -> items.stream().map(pair -> field(pair, "Value")).toList();
             default -> {
                 String status = name.toLowerCase(Locale.ROOT);
-                yield items.stream().filter(one -> field(one, "Status").equals(status)).toList();
+                yield items.stream()
+                        .filter(one -> field(one, "Status").equals(status))
+                        .toList();
             }
         };
     }

@@ -38,11 +38,7 @@ public final class Template {
 
     private long stepsLeft;
 
-    Template(
-            TemplateDialect dialect,
-            TemplateScope scope,
-            Map<String, List<TemplateNode>> defined,
-            long stepsMax) {
+    Template(TemplateDialect dialect, TemplateScope scope, Map<String, List<TemplateNode>> defined, long stepsMax) {
         this.dialect = dialect;
         this.stepsLeft = stepsMax;
         this.scope = scope;
@@ -65,8 +61,7 @@ public final class Template {
         }
         try {
             TemplateParser.Tree tree = TemplateParser.parse(text, TemplateDialect.RULE);
-            Template template =
-                    new Template(TemplateDialect.RULE, scope, tree.defined(), RULE_STEPS_MAX);
+            Template template = new Template(TemplateDialect.RULE, scope, tree.defined(), RULE_STEPS_MAX);
             template.write(tree.nodes(), scope.variables());
             return template.written();
         } catch (TemplateException | QueryException trouble) {

@@ -15,8 +15,7 @@ enum TemplateDialect {
     private static final int RULE_CHARS_MAX = 10_000;
     private static final int CONTEXT_CHARS = 16;
     private static final Pattern LINK_START = Pattern.compile("(?i)(?:href|src)\\s*=\\s*[\"']?$");
-    private static final Pattern FOREIGN_SCHEME =
-            Pattern.compile("(?i)(?!https?:|mailto:)[^/:]*+:");
+    private static final Pattern FOREIGN_SCHEME = Pattern.compile("(?i)(?!https?:|mailto:)[^/:]*+:");
 
     /** A text that is written to HTML as it is. */
     record Markup(String html) {}

@@ -17,11 +17,10 @@ import java.util.regex.Pattern;
  */
 record TemplateExpression(List<String> variables, boolean declares, List<List<Term>> commands) {
 
-    private static final Pattern WORD =
-            Pattern.compile(
-                    "\\s*+(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`|:?=|[|(,]|\\)(?:\\.\\w++)*+"
-                            + "|[-+]?\\.?[0-9][\\w.+-]*+|[$.][\\w.]*+|\\w[\\w.]*+)",
-                    Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Pattern WORD = Pattern.compile(
+            "\\s*+(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*+`|:?=|[|(,]|\\)(?:\\.\\w++)*+"
+                    + "|[-+]?\\.?[0-9][\\w.+-]*+|[$.][\\w.]*+|\\w[\\w.]*+)",
+            Pattern.UNICODE_CHARACTER_CLASS);
 
     private static final int DEPTH_MAX = 20;
 
@@ -68,12 +67,13 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     }
 
     /** Parses a pipeline, and adds the variables that it declares to {@code declared}. */
-    static TemplateExpression parse(
-            List<String> words, List<String> declared, TemplateDialect dialect) {
+    static TemplateExpression parse(List<String> words, List<String> declared, TemplateDialect dialect) {
         boolean declares = words.contains(":=");
         int sign = words.indexOf(declares ? ":=" : "=");
-        List<String> variables =
-                words.stream().limit(Math.max(0, sign)).filter(word -> !word.equals(",")).toList();
+        List<String> variables = words.stream()
+                .limit(Math.max(0, sign))
+                .filter(word -> !word.equals(","))
+                .toList();
         Reader reader = new Reader(words, sign + 1, declared, dialect);
         List<List<Term>> commands = reader.pipeline(0);
         if (reader.at < words.size()) {
@@ -150,8 +150,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
         }
 
         private Term inner(int depth) {
-            TemplateExpression inner =
-                    new TemplateExpression(List.of(), false, pipeline(depth + 1));
+            TemplateExpression inner = new TemplateExpression(List.of(), false, pipeline(depth + 1));
             if (at >= words.size()) {
                 throw new TemplateException("unclosed left paren");
             }
@@ -233,8 +232,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     }
 
     /** Evaluates an operand; {@code arguments} go to its function or to its last method. */
-    private static Object value(
-            Term term, List<Supplier<Object>> arguments, Template run, Object data) {
+    private static Object value(Term term, List<Supplier<Object>> arguments, Template run, Object data) {
         run.step();
         List<String> path = term.path();
         Object value = start(term.root(), path.isEmpty() ? arguments : List.of(), run, data);
@@ -244,8 +242,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
         return value;
     }
 
-    private static Object start(
-            Root root, List<Supplier<Object>> arguments, Template run, Object data) {
+    private static Object start(Root root, List<Supplier<Object>> arguments, Template run, Object data) {
         if (root instanceof Root.Named named) {
             return TemplateFunctions.call(named.function(), arguments, run);
         }
@@ -262,8 +259,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
     }
 
     /** A field or the result of a method; a missing label is an empty text. */
-    private static Object member(
-            Object value, String name, List<Supplier<Object>> arguments, Template run) {
+    private static Object member(Object value, String name, List<Supplier<Object>> arguments, Template run) {
         if (value instanceof TemplateStruct struct && arguments.isEmpty()) {
             return struct.field(name);
         }
@@ -276,6 +272,7 @@ record TemplateExpression(List<String> variables, boolean declares, List<List<Te
         if (value instanceof Map<?, ?> map && arguments.isEmpty()) {
             return map.containsKey(name) ? map.get(name) : "";
         }
-        return TemplateTimes.method(value, name, arguments.stream().map(Supplier::get).toList());
+        return TemplateTimes.method(
+                value, name, arguments.stream().map(Supplier::get).toList());
     }
 }

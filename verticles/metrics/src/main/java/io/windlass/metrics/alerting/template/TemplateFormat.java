@@ -14,10 +14,8 @@ import java.util.regex.Pattern;
 final class TemplateFormat {
 
     /** Flags, argument index, width, precision, argument index, verb. */
-    private static final Pattern VERB =
-            Pattern.compile(
-                    "(?s)%([-+ 0#]*+)(?:\\[(\\d{1,3})])?(\\d{0,3})(?:\\.(\\d{0,2}))?"
-                            + "(?:\\[(\\d{1,3})])?(.?)");
+    private static final Pattern VERB = Pattern.compile(
+            "(?s)%([-+ 0#]*+)(?:\\[(\\d{1,3})])?(\\d{0,3})(?:\\.(\\d{0,2}))?" + "(?:\\[(\\d{1,3})])?(.?)");
 
     private static final List<String> SMALL = List.of("m", "u", "n", "p", "f", "a", "z", "y");
     private static final List<String> LARGE = List.of("k", "M", "G", "T", "P", "E", "Z", "Y");
@@ -67,9 +65,7 @@ final class TemplateFormat {
         if (flags.contains("-")) {
             return sign + rest + " ".repeat(missing);
         }
-        return flags.contains("0")
-                ? sign + "0".repeat(missing) + rest
-                : " ".repeat(missing) + sign + rest;
+        return flags.contains("0") ? sign + "0".repeat(missing) + rest : " ".repeat(missing) + sign + rest;
     }
 
     private static String formatted(char verb, int precision, Object value) {
@@ -113,14 +109,12 @@ final class TemplateFormat {
             return Numbers.plain(value);
         }
         BigDecimal size = new BigDecimal(Math.abs(value));
-        String text =
-                switch (Character.toLowerCase(verb)) {
-                    case 'f' -> size.setScale(places, RoundingMode.HALF_EVEN).toPlainString();
-                    case 'e' -> scientific(rounded(size, places + 1), places);
-                    default -> general(Math.abs(value), precision);
-                };
-        return (value < 0 ? "-" : "")
-                + (Character.isUpperCase(verb) ? text.toUpperCase(Locale.ROOT) : text);
+        String text = switch (Character.toLowerCase(verb)) {
+            case 'f' -> size.setScale(places, RoundingMode.HALF_EVEN).toPlainString();
+            case 'e' -> scientific(rounded(size, places + 1), places);
+            default -> general(Math.abs(value), precision);
+        };
+        return (value < 0 ? "-" : "") + (Character.isUpperCase(verb) ? text.toUpperCase(Locale.ROOT) : text);
     }
 
     /** Go's {@code %g}; a negative {@code precision} gives the shortest exact form. */
@@ -129,10 +123,9 @@ final class TemplateFormat {
             return Numbers.plain(value);
         }
         int digits = precision < 0 ? USUAL_PRECISION : Math.max(1, precision);
-        BigDecimal shown =
-                precision < 0
-                        ? new BigDecimal(Numbers.plain(value)).stripTrailingZeros()
-                        : rounded(new BigDecimal(value), digits).stripTrailingZeros();
+        BigDecimal shown = precision < 0
+                ? new BigDecimal(Numbers.plain(value)).stripTrailingZeros()
+                : rounded(new BigDecimal(value), digits).stripTrailingZeros();
         return exponent(shown) < -4 || exponent(shown) >= digits
                 ? scientific(shown, shown.precision() - 1)
                 : shown.toPlainString();
@@ -185,6 +178,10 @@ final class TemplateFormat {
         if (left >= 3_600) {
             text.append(left / 3_600 % 24).append("h ");
         }
-        return text.append(left / 60 % 60).append("m ").append(left % 60).append('s').toString();
+        return text.append(left / 60 % 60)
+                .append("m ")
+                .append(left % 60)
+                .append('s')
+                .toString();
     }
 }

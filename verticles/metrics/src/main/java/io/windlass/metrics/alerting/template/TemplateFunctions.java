@@ -62,11 +62,7 @@ final class TemplateFunctions {
         define("slice", 1, 3, TemplateFunctions::slice);
         define("print", 0, ANY, all -> print(all, false));
         define("println", 0, ANY, all -> print(all, true) + "\n");
-        define(
-                "printf",
-                1,
-                ANY,
-                all -> TemplateFormat.printf(text(all, 0), all.subList(1, all.size())));
+        define("printf", 1, ANY, all -> TemplateFormat.printf(text(all, 0), all.subList(1, all.size())));
         define("urlquery", 0, ANY, all -> escapedForUrl(print(all, false)));
         define("html", 0, ANY, all -> escapedForHtml(print(all, false)));
         define("js", 0, ANY, all -> escapedForScript(print(all, false)));
@@ -105,17 +101,12 @@ final class TemplateFunctions {
         ofText("graphLink", query -> "/graph?g0.expr=" + escapedForUrl(query) + "&g0.tab=0");
         ofText("tableLink", query -> "/graph?g0.expr=" + escapedForUrl(query) + "&g0.tab=1");
         define("match", 2, 2, all -> Regex.find(text(all, 0), text(all, 1)));
-        define(
-                "reReplaceAll",
-                3,
-                3,
-                all -> Regex.replaceAll(text(all, 0), text(all, 1), text(all, 2)));
+        define("reReplaceAll", 3, 3, all -> Regex.replaceAll(text(all, 0), text(all, 1), text(all, 2)));
         ALL.put("externalURL", new Definition(0, 0, (all, scope) -> scope.externalUrl()));
         define("pathPrefix", 0, 0, all -> "");
     }
 
-    private static void define(
-            String name, int least, int most, Function<List<Object>, Object> body) {
+    private static void define(String name, int least, int most, Function<List<Object>, Object> body) {
         ALL.put(name, new Definition(least, most, (all, scope) -> body.apply(all)));
     }
 
@@ -186,15 +177,14 @@ final class TemplateFunctions {
                 isLess = order < 0;
                 isEqual = order == 0;
             }
-            boolean holds =
-                    switch (name) {
-                        case "eq" -> isEqual;
-                        case "ne" -> !isEqual;
-                        case "lt" -> isLess;
-                        case "le" -> isLess || isEqual;
-                        case "gt" -> !isLess && !isEqual;
-                        default -> !isLess;
-                    };
+            boolean holds = switch (name) {
+                case "eq" -> isEqual;
+                case "ne" -> !isEqual;
+                case "lt" -> isLess;
+                case "le" -> isLess || isEqual;
+                case "gt" -> !isLess && !isEqual;
+                default -> !isLess;
+            };
             if (holds) {
                 return true;
             }
@@ -288,8 +278,7 @@ final class TemplateFunctions {
     }
 
     private static String timestamp(double seconds) {
-        return TemplateValues.text(
-                Double.isFinite(seconds) ? TemplateTimes.time(seconds) : (Object) seconds);
+        return TemplateValues.text(Double.isFinite(seconds) ? TemplateTimes.time(seconds) : (Object) seconds);
     }
 
     private static double seconds(String duration) {
@@ -318,7 +307,8 @@ final class TemplateFunctions {
     }
 
     private static String stripDomain(String address) {
-        boolean isNumeric = IPV4.matcher(address).matches() || stripPort(address).contains(":");
+        boolean isNumeric =
+                IPV4.matcher(address).matches() || stripPort(address).contains(":");
         return isNumeric ? address : address.replaceFirst("\\.[^:]*", "");
     }
 

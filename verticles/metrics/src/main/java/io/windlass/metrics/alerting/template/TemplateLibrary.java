@@ -27,12 +27,11 @@ public final class TemplateLibrary {
      */
     public TemplateLibrary with(Map<String, String> files) {
         Map<String, List<TemplateNode>> all = new HashMap<>(defined);
-        files.forEach(
-                (name, text) -> {
-                    TemplateParser.Tree tree = TemplateParser.parse(text, TemplateDialect.TEXT);
-                    all.put(name, tree.nodes());
-                    all.putAll(tree.defined());
-                });
+        files.forEach((name, text) -> {
+            TemplateParser.Tree tree = TemplateParser.parse(text, TemplateDialect.TEXT);
+            all.put(name, tree.nodes());
+            all.putAll(tree.defined());
+        });
         return new TemplateLibrary(all);
     }
 
@@ -51,8 +50,7 @@ public final class TemplateLibrary {
 
     /** Begins the expansion of the fields of one notification, which share {@code stepsMax}. */
     public Fields over(TemplateStruct data, long nowMillis, long stepsMax) {
-        return new Fields(
-                data, new TemplateScope(Map.of(), 0, nowMillis, any -> List.of()), stepsMax);
+        return new Fields(data, new TemplateScope(Map.of(), 0, nowMillis, any -> List.of()), stepsMax);
     }
 
     /**

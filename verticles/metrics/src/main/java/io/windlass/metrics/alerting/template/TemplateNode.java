@@ -12,11 +12,7 @@ sealed interface TemplateNode {
     record Value(TemplateExpression expression) implements TemplateNode {}
 
     /** An {@code if}, {@code with} or {@code range}. */
-    record Block(
-            String kind,
-            TemplateExpression of,
-            List<TemplateNode> body,
-            List<TemplateNode> otherwise)
+    record Block(String kind, TemplateExpression of, List<TemplateNode> body, List<TemplateNode> otherwise)
             implements TemplateNode {}
 
     /** A call of the template that was defined under {@code name}. */

@@ -30,10 +30,7 @@ final class TemplateParser {
      * @param defined the bodies of the named templates
      * @param called the names of the templates that it calls
      */
-    record Tree(
-            List<TemplateNode> nodes,
-            Map<String, List<TemplateNode>> defined,
-            Set<String> called) {}
+    record Tree(List<TemplateNode> nodes, Map<String, List<TemplateNode>> defined, Set<String> called) {}
 
     private TemplateParser(String text, TemplateDialect dialect) {
         this.pieces = pieces(text);
@@ -79,9 +76,7 @@ final class TemplateParser {
     }
 
     private static boolean isTrimMark(String action, int hyphen, int space) {
-        return action.length() > 1
-                && action.charAt(hyphen) == '-'
-                && Character.isWhitespace(action.charAt(space));
+        return action.length() > 1 && action.charAt(hyphen) == '-' && Character.isWhitespace(action.charAt(space));
     }
 
     /** The index of the braces that close an action; those in strings and comments do not. */
@@ -190,9 +185,7 @@ final class TemplateParser {
         loops -= loop;
         List<TemplateNode> otherwise = List.of();
         List<String> closing = closing();
-        if (closing.size() > 1
-                && closing.get(0).equals("else")
-                && BLOCKS.contains(closing.get(1))) {
+        if (closing.size() > 1 && closing.get(0).equals("else") && BLOCKS.contains(closing.get(1))) {
             otherwise = List.of(block(closing.get(1), closing.subList(2, closing.size())));
         } else if (closing.equals(List.of("else"))) {
             otherwise = nodes();

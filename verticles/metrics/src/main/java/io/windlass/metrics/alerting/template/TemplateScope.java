@@ -22,35 +22,22 @@ public record TemplateScope(
 
     /** A scope without external labels and without an address. */
     public TemplateScope(
-            Map<String, String> labels,
-            double value,
-            long nowMillis,
-            Function<String, List<Series>> query) {
+            Map<String, String> labels, double value, long nowMillis, Function<String, List<Series>> query) {
         this(labels, value, nowMillis, query, Map.of(), "");
     }
 
     /** The variables that Prometheus declares. */
-    static final List<String> VARIABLES =
-            List.of("$", "$labels", "$value", "$externalLabels", "$externalURL");
+    static final List<String> VARIABLES = List.of("$", "$labels", "$value", "$externalLabels", "$externalURL");
 
     /** The values of {@link #VARIABLES}, in a new map that a template may change. */
     Map<String, Object> variables() {
         Map<String, Object> data =
-                Map.of(
-                        "Labels",
-                        labels,
-                        "Value",
-                        value,
-                        "ExternalLabels",
-                        externalLabels,
-                        "ExternalURL",
-                        externalUrl);
-        return new HashMap<>(
-                Map.of(
-                        "$", data,
-                        "$labels", labels,
-                        "$value", value,
-                        "$externalLabels", externalLabels,
-                        "$externalURL", externalUrl));
+                Map.of("Labels", labels, "Value", value, "ExternalLabels", externalLabels, "ExternalURL", externalUrl);
+        return new HashMap<>(Map.of(
+                "$", data,
+                "$labels", labels,
+                "$value", value,
+                "$externalLabels", externalLabels,
+                "$externalURL", externalUrl));
     }
 }

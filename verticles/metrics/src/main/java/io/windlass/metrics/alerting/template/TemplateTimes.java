@@ -21,34 +21,31 @@ final class TemplateTimes {
     static final ZoneId UTC = ZoneId.of("UTC");
 
     /** A Go layout writes 2006-01-02 15:04:05 in the wanted form. These are its elements. */
-    private static final Pattern ELEMENT =
-            Pattern.compile(
-                    "January|Jan|Monday|Mon|MST|2006|002|0[1-6]|15|_2|[1-5]|PM"
-                            + "|[-Z]07(?::?00)?|[.,](?:0{1,9}|9{1,9})(?!\\d)");
+    private static final Pattern ELEMENT = Pattern.compile("January|Jan|Monday|Mon|MST|2006|002|0[1-6]|15|_2|[1-5]|PM"
+            + "|[-Z]07(?::?00)?|[.,](?:0{1,9}|9{1,9})(?!\\d)");
 
-    private static final Map<String, String> PATTERNS =
-            Map.ofEntries(
-                    Map.entry("January", "MMMM"),
-                    Map.entry("Jan", "MMM"),
-                    Map.entry("Monday", "EEEE"),
-                    Map.entry("Mon", "EEE"),
-                    Map.entry("MST", "zzz"),
-                    Map.entry("2006", "uuuu"),
-                    Map.entry("002", "DDD"),
-                    Map.entry("01", "MM"),
-                    Map.entry("02", "dd"),
-                    Map.entry("03", "hh"),
-                    Map.entry("04", "mm"),
-                    Map.entry("05", "ss"),
-                    Map.entry("06", "uu"),
-                    Map.entry("15", "HH"),
-                    Map.entry("_2", "ppd"),
-                    Map.entry("1", "M"),
-                    Map.entry("2", "d"),
-                    Map.entry("3", "h"),
-                    Map.entry("4", "m"),
-                    Map.entry("5", "s"),
-                    Map.entry("PM", "a"));
+    private static final Map<String, String> PATTERNS = Map.ofEntries(
+            Map.entry("January", "MMMM"),
+            Map.entry("Jan", "MMM"),
+            Map.entry("Monday", "EEEE"),
+            Map.entry("Mon", "EEE"),
+            Map.entry("MST", "zzz"),
+            Map.entry("2006", "uuuu"),
+            Map.entry("002", "DDD"),
+            Map.entry("01", "MM"),
+            Map.entry("02", "dd"),
+            Map.entry("03", "hh"),
+            Map.entry("04", "mm"),
+            Map.entry("05", "ss"),
+            Map.entry("06", "uu"),
+            Map.entry("15", "HH"),
+            Map.entry("_2", "ppd"),
+            Map.entry("1", "M"),
+            Map.entry("2", "d"),
+            Map.entry("3", "h"),
+            Map.entry("4", "m"),
+            Map.entry("5", "s"),
+            Map.entry("PM", "a"));
 
     private TemplateTimes() {}
 
@@ -106,9 +103,7 @@ final class TemplateTimes {
 
     /** Go takes a number as nanoseconds. */
     private static Duration added(Object value) {
-        return value instanceof Duration duration
-                ? duration
-                : Duration.ofNanos((long) TemplateValues.number(value));
+        return value instanceof Duration duration ? duration : Duration.ofNanos((long) TemplateValues.number(value));
     }
 
     static String text(ZonedDateTime time) {
@@ -129,12 +124,12 @@ final class TemplateTimes {
                 yield DateTimeFormatter.ofPattern(pattern).format(time);
             }
             case '.', ',' -> {
-                String nanos =
-                        String.format(Locale.ROOT, "%09d", time.get(ChronoField.NANO_OF_SECOND));
+                String nanos = String.format(Locale.ROOT, "%09d", time.get(ChronoField.NANO_OF_SECOND));
                 String fraction = element.charAt(0) + nanos.substring(0, element.length() - 1);
                 yield element.endsWith("9") ? fraction.replaceFirst("[.,]?0*$", "") : fraction;
             }
-            default -> DateTimeFormatter.ofPattern(PATTERNS.get(element), Locale.US).format(time);
+            default ->
+                DateTimeFormatter.ofPattern(PATTERNS.get(element), Locale.US).format(time);
         };
     }
 

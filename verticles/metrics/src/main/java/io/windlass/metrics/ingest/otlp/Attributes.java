@@ -34,27 +34,23 @@ final class Attributes {
     static Map<String, String> read(Fields owner, int field, Predicate<String> wanted) {
         Map<String, String> all = new TreeMap<>();
         long[] bytes = {0};
-        owner.each(
-                field,
-                attribute -> {
-                    String key = attribute.text(1);
-                    if (wanted.test(key)) {
-                        bytes[0] += LABEL_BYTES + attribute.length();
-                        if (bytes[0] > BYTES_MAX) {
-                            throw new Untranslatable("the attributes have more than 48 KiB");
-                        }
-                        all.put(key, text(attribute.message(2), 0));
-                    }
-                });
+        owner.each(field, attribute -> {
+            String key = attribute.text(1);
+            if (wanted.test(key)) {
+                bytes[0] += LABEL_BYTES + attribute.length();
+                if (bytes[0] > BYTES_MAX) {
+                    throw new Untranslatable("the attributes have more than 48 KiB");
+                }
+                all.put(key, text(attribute.message(2), 0));
+            }
+        });
         return all;
     }
 
     /** Joins the values of keys that give the same label with semicolons. */
     static Map<String, String> labels(Map<String, String> attributes) {
         Map<String, String> labels = new TreeMap<>();
-        attributes.forEach(
-                (key, value) ->
-                        labels.merge(OtlpNames.label(key), value, (one, two) -> one + ";" + two));
+        attributes.forEach((key, value) -> labels.merge(OtlpNames.label(key), value, (one, two) -> one + ";" + two));
         return labels;
     }
 
@@ -65,8 +61,7 @@ final class Attributes {
         if (value.find(1).isPresent()) {
             return depth == 0 ? value.text(1) : quoted(value.text(1));
         }
-        Optional<String> bytes =
-                value.find(7).map(raw -> Base64.getEncoder().encodeToString(raw.toBytes()));
+        Optional<String> bytes = value.find(7).map(raw -> Base64.getEncoder().encodeToString(raw.toBytes()));
         return number(value)
                 .or(() -> value.find(5).map(list -> list(list, depth + 1)))
                 .or(() -> value.find(6).map(map -> map(map, depth + 1)))
@@ -83,9 +78,7 @@ final class Attributes {
         if (whole.isPresent()) {
             return Optional.of(Long.toString(whole.getAsLong()));
         }
-        return value.bits(4, Fields.FIXED).isPresent()
-                ? Optional.of(Numbers.text(value.decimal(4)))
-                : Optional.empty();
+        return value.bits(4, Fields.FIXED).isPresent() ? Optional.of(Numbers.text(value.decimal(4))) : Optional.empty();
     }
 
     private static String list(Fields list, int depth) {

@@ -113,12 +113,7 @@ final class DataPoint {
     private void summary(Labels labels) {
         sample(suffixed(labels, "_sum"), point.decimal(5));
         sample(suffixed(labels, "_count"), count());
-        point.each(
-                6,
-                one ->
-                        sample(
-                                labels.with("quantile", Numbers.plain(one.decimal(1))),
-                                one.decimal(2)));
+        point.each(6, one -> sample(labels.with("quantile", Numbers.plain(one.decimal(1))), one.decimal(2)));
     }
 
     private void exponential(Labels labels) {
@@ -132,16 +127,14 @@ final class DataPoint {
         }
         int schema = Math.min(scale, SCHEMA_MAX);
         int shift = Math.min(scale - schema, Long.SIZE - 1);
-        Histogram histogram =
-                new Histogram(
-                        new Histogram.Shape(
-                                schema, Math.max(THRESHOLD, point.decimal(14)), List.of()),
-                        count(),
-                        point.decimal(5),
-                        Fields.unsigned(point.fixed(7)),
-                        side(point.message(8), shift),
-                        side(point.message(9), shift),
-                        false);
+        Histogram histogram = new Histogram(
+                new Histogram.Shape(schema, Math.max(THRESHOLD, point.decimal(14)), List.of()),
+                count(),
+                point.decimal(5),
+                Fields.unsigned(point.fixed(7)),
+                side(point.message(8), shift),
+                side(point.message(9), shift),
+                false);
         series.accept(labels);
         batch.add(timeMillis, histogram);
     }
@@ -158,9 +151,6 @@ final class DataPoint {
 
     private static List<Long> buckets(Fields owner, int field, int type) {
         return owner.numbers(field, type, BUCKETS_MAX)
-                .orElseThrow(
-                        () ->
-                                new Untranslatable(
-                                        "a histogram has more than " + BUCKETS_MAX + " buckets"));
+                .orElseThrow(() -> new Untranslatable("a histogram has more than " + BUCKETS_MAX + " buckets"));
     }
 }

@@ -20,8 +20,7 @@ import java.util.Map;
 /** Rewrites a request in JSON as protobuf. It skips unknown members, as OTLP demands. */
 public final class OtlpJson {
     /** Message, member, field number and type of all that {@link OtlpRequest} reads. */
-    private static final String SCHEMA =
-            """
+    private static final String SCHEMA = """
             Request: resourceMetrics 1 Resources
             Resources: resource 1 Resource, scopeMetrics 2 Scope
             Resource: attributes 1 Pair
@@ -58,15 +57,13 @@ public final class OtlpJson {
     /** A buffer that doubles, the one that it replaces, and the copy at the end. */
     private static final int COPIES = 3;
 
-    private static final JsonFactory JSON =
-            JsonFactory.builder()
-                    .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNestingDepth(100)
-                                    .maxStringLength(1 << 20)
-                                    .build())
-                    .build();
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(100)
+                    .maxStringLength(1 << 20)
+                    .build())
+            .build();
 
     private final JsonParser in;
     private final Arrival arrival;
@@ -171,8 +168,7 @@ public final class OtlpJson {
             case "flag" -> out.put(varint).varint(in.getBooleanValue() ? 1 : 0);
             case "signed" -> out.put(varint).varint(whole() << 1 ^ whole() >> (Long.SIZE - 1));
             case "temporality" -> {
-                int named =
-                        TEMPORALITIES.indexOf(in.getText().replace("AGGREGATION_TEMPORALITY_", ""));
+                int named = TEMPORALITIES.indexOf(in.getText().replace("AGGREGATION_TEMPORALITY_", ""));
                 out.put(varint).varint(named < 0 ? whole() : named);
             }
             default -> out.put(varint).varint(whole());
@@ -189,9 +185,7 @@ public final class OtlpJson {
             throw new NumberFormatException();
         }
         BigInteger whole = number.toBigIntegerExact();
-        return whole.signum() > 0 && whole.bitLength() == Long.SIZE
-                ? whole.longValue()
-                : whole.longValueExact();
+        return whole.signum() > 0 && whole.bitLength() == Long.SIZE ? whole.longValue() : whole.longValueExact();
     }
 
     private static WireException wrong(Member member) {

@@ -8,38 +8,35 @@ import java.util.regex.Pattern;
 /** The names of metrics and labels in the strategy {@code UnderscoreEscapingWithSuffixes}. */
 final class OtlpNames {
     private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-zA-Z0-9:]+");
-    private static final Map<String, String> UNITS =
-            Map.ofEntries(
-                    Map.entry("1", ""),
-                    Map.entry("%", "percent"),
-                    Map.entry("ns", "nanoseconds"),
-                    Map.entry("us", "microseconds"),
-                    Map.entry("ms", "milliseconds"),
-                    Map.entry("s", "seconds"),
-                    Map.entry("min", "minutes"),
-                    Map.entry("h", "hours"),
-                    Map.entry("d", "days"),
-                    Map.entry("By", "bytes"),
-                    Map.entry("KBy", "kilobytes"),
-                    Map.entry("MBy", "megabytes"),
-                    Map.entry("GBy", "gigabytes"),
-                    Map.entry("TBy", "terabytes"),
-                    Map.entry("KiBy", "kibibytes"),
-                    Map.entry("MiBy", "mebibytes"),
-                    Map.entry("GiBy", "gibibytes"),
-                    Map.entry("TiBy", "tibibytes"),
-                    Map.entry("A", "amperes"),
-                    Map.entry("Cel", "celsius"),
-                    Map.entry("Hz", "hertz"),
-                    Map.entry("J", "joules"),
-                    Map.entry("V", "volts"),
-                    Map.entry("W", "watts"),
-                    Map.entry("g", "grams"),
-                    Map.entry("m", "meters"));
+    private static final Map<String, String> UNITS = Map.ofEntries(
+            Map.entry("1", ""),
+            Map.entry("%", "percent"),
+            Map.entry("ns", "nanoseconds"),
+            Map.entry("us", "microseconds"),
+            Map.entry("ms", "milliseconds"),
+            Map.entry("s", "seconds"),
+            Map.entry("min", "minutes"),
+            Map.entry("h", "hours"),
+            Map.entry("d", "days"),
+            Map.entry("By", "bytes"),
+            Map.entry("KBy", "kilobytes"),
+            Map.entry("MBy", "megabytes"),
+            Map.entry("GBy", "gigabytes"),
+            Map.entry("TBy", "terabytes"),
+            Map.entry("KiBy", "kibibytes"),
+            Map.entry("MiBy", "mebibytes"),
+            Map.entry("GiBy", "gibibytes"),
+            Map.entry("TiBy", "tibibytes"),
+            Map.entry("A", "amperes"),
+            Map.entry("Cel", "celsius"),
+            Map.entry("Hz", "hertz"),
+            Map.entry("J", "joules"),
+            Map.entry("V", "volts"),
+            Map.entry("W", "watts"),
+            Map.entry("g", "grams"),
+            Map.entry("m", "meters"));
     private static final Map<String, String> DIVISORS =
-            Map.of(
-                    "s", "second", "m", "minute", "h", "hour", "d", "day", "w", "week", "mo",
-                    "month", "y", "year");
+            Map.of("s", "second", "m", "minute", "h", "hour", "d", "day", "w", "week", "mo", "month", "y", "year");
 
     private OtlpNames() {}
 

@@ -76,13 +76,9 @@ public final class OtlpRequest {
      */
     public Rejected store(byte[] message) throws IOException {
         RemoteWrite.Refused refused =
-                write.store(
-                        tenant,
-                        arrival,
-                        batch -> new Fields(message).each(1, one -> resource(one, batch)));
+                write.store(tenant, arrival, batch -> new Fields(message).each(1, one -> resource(one, batch)));
         refused.reason().ifPresent(reasons::add);
-        return new Rejected(
-                Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
+        return new Rejected(Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
     }
 
     private void resource(Fields all, SampleBatch batch) {
@@ -92,8 +88,7 @@ public final class OtlpRequest {
         newestMillis = 0;
         all.each(2, scope -> scope.each(2, metric -> metric(metric, target, batch)));
         if (!infoTimes.isEmpty()) {
-            target.filter(labels -> !labels.isEmpty())
-                    .ifPresent(labels -> info(resource, labels, batch));
+            target.filter(labels -> !labels.isEmpty()).ifPresent(labels -> info(resource, labels, batch));
         }
     }
 
@@ -119,14 +114,11 @@ public final class OtlpRequest {
     private void info(Fields resource, Map<String, String> target, SampleBatch batch) {
         try {
             Map<String, String> labels =
-                    Attributes.labels(
-                            Attributes.read(resource, 1, key -> !IDENTIFYING.contains(key)));
+                    Attributes.labels(Attributes.read(resource, 1, key -> !IDENTIFYING.contains(key)));
             if (!labels.isEmpty()) {
                 labels.putAll(target);
                 series(named("target_info", labels), batch);
-                infoTimes.values().stream()
-                        .filter(time -> time < newestMillis)
-                        .forEach(time -> batch.add(time, 1));
+                infoTimes.values().stream().filter(time -> time < newestMillis).forEach(time -> batch.add(time, 1));
                 batch.add(newestMillis, 1);
             }
         } catch (Untranslatable why) {
@@ -141,11 +133,7 @@ public final class OtlpRequest {
     }
 
     private void data(
-            Fields metric,
-            PointKind kind,
-            Fields data,
-            Optional<Map<String, String>> target,
-            SampleBatch batch) {
+            Fields metric, PointKind kind, Fields data, Optional<Map<String, String>> target, SampleBatch batch) {
         String given = metric.text(1);
         String unit = metric.text(3);
         String type = kind.type(data);
@@ -158,46 +146,33 @@ public final class OtlpRequest {
             note(shown, new Untranslatable(fault.get()));
             return;
         }
-        write.describe(
-                tenant, name, new MetricMetadata.Entry(type, metric.text(2), OtlpNames.unit(unit)));
-        data.each(
-                1,
-                point -> {
-                    try {
-                        point(name, kind, point, target.orElseThrow(), batch);
-                    } catch (Untranslatable why) {
-                        reject();
-                        note(shown, why);
-                    }
-                });
+        write.describe(tenant, name, new MetricMetadata.Entry(type, metric.text(2), OtlpNames.unit(unit)));
+        data.each(1, point -> {
+            try {
+                point(name, kind, point, target.orElseThrow(), batch);
+            } catch (Untranslatable why) {
+                reject();
+                note(shown, why);
+            }
+        });
     }
 
     private static Optional<String> fault(String name, boolean isCumulative, boolean hasTarget) {
         if (name.isEmpty()) {
             return Optional.of(
-                    "a name needs a letter or digit, and with its unit at most "
-                            + NAME_CHARS_MAX
-                            + " characters");
+                    "a name needs a letter or digit, and with its unit at most " + NAME_CHARS_MAX + " characters");
         }
         if (!isCumulative) {
-            return Optional.of(
-                    "its temporality is not cumulative: set"
-                            + " OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE=cumulative");
+            return Optional.of("its temporality is not cumulative: set"
+                    + " OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE=cumulative");
         }
         return hasTarget
                 ? Optional.empty()
-                : Optional.of(
-                        "its job or instance has more than " + NAME_CHARS_MAX + " characters");
+                : Optional.of("its job or instance has more than " + NAME_CHARS_MAX + " characters");
     }
 
-    private void point(
-            String name,
-            PointKind kind,
-            Fields fields,
-            Map<String, String> target,
-            SampleBatch batch) {
-        Map<String, String> labels =
-                Attributes.labels(Attributes.read(fields, kind.attributes, key -> true));
+    private void point(String name, PointKind kind, Fields fields, Map<String, String> target, SampleBatch batch) {
+        Map<String, String> labels = Attributes.labels(Attributes.read(fields, kind.attributes, key -> true));
         labels.putAll(target);
         Labels all = named(name, labels);
         DataPoint point = new DataPoint(kind, fields, batch, one -> series(one, batch));
@@ -229,8 +204,7 @@ public final class OtlpRequest {
     private void count(long bytes) {
         labelBytes += bytes;
         if (labelBytes > LABEL_BYTES_MAX) {
-            throw new WireException(
-                    "the labels of all samples have more than 256 MiB: send fewer at a time");
+            throw new WireException("the labels of all samples have more than 256 MiB: send fewer at a time");
         }
     }
 

@@ -37,9 +37,8 @@ public record GroupingKey(Map<String, String> labels) {
     public static GroupingKey parse(String path) {
         String[] segments = path.replaceFirst("/$", "").split("/", -1);
         if (segments.length % 2 != 0) {
-            throw new WireException(
-                    "the path has a label without a value: write a value that is empty or has a"
-                            + " slash as NAME@base64/VALUE");
+            throw new WireException("the path has a label without a value: write a value that is empty or has a"
+                    + " slash as NAME@base64/VALUE");
         }
         Map<String, String> labels = new TreeMap<>();
         for (int i = 0; i < segments.length; i += 2) {
@@ -65,7 +64,10 @@ public record GroupingKey(Map<String, String> labels) {
     private static String decoded(String value) {
         try {
             byte[] bytes = Base64.getUrlDecoder().decode(value.replace("=", ""));
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
         } catch (IllegalArgumentException | CharacterCodingException malformed) {
             throw new WireException("\"" + value + "\" is not UTF-8 in URL-safe base64");
         }
@@ -75,12 +77,11 @@ public record GroupingKey(Map<String, String> labels) {
     public String path() {
         StringJoiner path = new StringJoiner("/", "/metrics/", "");
         path.add(segments(JOB, labels.get(JOB)));
-        labels.forEach(
-                (name, value) -> {
-                    if (!name.equals(JOB)) {
-                        path.add(segments(name, value));
-                    }
-                });
+        labels.forEach((name, value) -> {
+            if (!name.equals(JOB)) {
+                path.add(segments(name, value));
+            }
+        });
         return path.toString();
     }
 

@@ -145,17 +145,14 @@ final class PushBody implements Exposition.Reader {
             throw timestamped(name);
         }
         Labels labels = labels(name, metric);
-        int field =
-                switch (type) {
-                    case "gauge" -> 2;
-                    case "counter" -> 3;
-                    case "summary" -> 4;
-                    case "unknown" -> 5;
-                    default -> 7;
-                };
-        Fields data =
-                metric.find(field)
-                        .orElseThrow(() -> new WireException(name + " lacks a value of its type"));
+        int field = switch (type) {
+            case "gauge" -> 2;
+            case "counter" -> 3;
+            case "summary" -> 4;
+            case "unknown" -> 5;
+            default -> 7;
+        };
+        Fields data = metric.find(field).orElseThrow(() -> new WireException(name + " lacks a value of its type"));
         if (!isComposed(family(name))) {
             add(name, labels, data.decimal(1));
             return;
@@ -167,30 +164,25 @@ final class PushBody implements Exposition.Reader {
             return;
         }
         Labels bucket = labels.with(Labels.METRIC, name + "_bucket");
-        data.each(
-                3,
-                one -> {
-                    if (one.decimal(2) != Double.POSITIVE_INFINITY) {
-                        add(name, bound(bucket, "le", one, 2), observations(one));
-                    }
-                });
+        data.each(3, one -> {
+            if (one.decimal(2) != Double.POSITIVE_INFINITY) {
+                add(name, bound(bucket, "le", one, 2), observations(one));
+            }
+        });
         add(name, bucket.with("le", "+Inf"), observations(data));
     }
 
     private static Labels labels(String name, Fields metric) {
         Map<String, String> labels = new TreeMap<>(Map.of(Labels.METRIC, name));
         int[] bytes = {0};
-        metric.each(
-                1,
-                pair -> {
-                    bytes[0] += pair.length();
-                    if (bytes[0] > Character.MAX_VALUE
-                            || pair.text(1).isEmpty()
-                            || labels.put(pair.text(1), pair.text(2)) != null) {
-                        throw new WireException(
-                                "the labels of " + name + " are too long, unnamed or repeated");
-                    }
-                });
+        metric.each(1, pair -> {
+            bytes[0] += pair.length();
+            if (bytes[0] > Character.MAX_VALUE
+                    || pair.text(1).isEmpty()
+                    || labels.put(pair.text(1), pair.text(2)) != null) {
+                throw new WireException("the labels of " + name + " are too long, unnamed or repeated");
+            }
+        });
         return Labels.of(labels);
     }
 

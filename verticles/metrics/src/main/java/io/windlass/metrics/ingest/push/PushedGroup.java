@@ -20,8 +20,7 @@ import java.util.TreeMap;
  * @param failedAtMillis the time of the last refused push, or 0
  * @param families by the names of their metrics
  */
-public record PushedGroup(
-        GroupingKey key, long pushedAtMillis, long failedAtMillis, Map<String, Family> families) {
+public record PushedGroup(GroupingKey key, long pushedAtMillis, long failedAtMillis, Map<String, Family> families) {
     static final String PUSH_TIME = "push_time_seconds";
     static final String FAILURE_TIME = "push_failure_time_seconds";
     static final int CHARS_MAX = 1 << 20;
@@ -45,8 +44,7 @@ public record PushedGroup(
     }
 
     static WireException tooLarge() {
-        return new WireException(
-                "the names, labels and values of the group have more than 1 MiB: split it");
+        return new WireException("the names, labels and values of the group have more than 1 MiB: split it");
     }
 
     /** This group after a push; {@code isWhole} drops the metrics that the push lacks. */

@@ -46,7 +46,8 @@ public final class Pushgateway {
     private final Entries entries;
     private final RemoteWrite write;
     private final LongSupplier clock;
-    private final List<Stripe> stripes = Stream.generate(Stripe::new).limit(STRIPES).toList();
+    private final List<Stripe> stripes =
+            Stream.generate(Stripe::new).limit(STRIPES).toList();
 
     /** Orders the changes of some groups, and gives each a later time than the last. */
     private static final class Stripe {
@@ -74,8 +75,7 @@ public final class Pushgateway {
      * @return the reason if the group is kept, but some of its series have no room
      * @throws WireException if the push is refused
      */
-    public Optional<String> push(
-            int tenant, GroupingKey key, byte[] body, String type, boolean isWhole)
+    public Optional<String> push(int tenant, GroupingKey key, byte[] body, String type, boolean isWhole)
             throws IOException {
         try (Arrival arrival = write.arrival(tenant)) {
             arrival.take(body.length + (long) EXPANSION * Math.min(body.length, 1 << 20));
@@ -96,24 +96,21 @@ public final class Pushgateway {
         }
     }
 
-    private Optional<String> change(int tenant, GroupingKey key, UnaryOperator<PushedGroup> edit)
-            throws IOException {
-        return replace(
-                tenant, key, old -> Optional.of(edit.apply(old.orElse(PushedGroup.empty(key)))));
+    private Optional<String> change(int tenant, GroupingKey key, UnaryOperator<PushedGroup> edit) throws IOException {
+        return replace(tenant, key, old -> Optional.of(edit.apply(old.orElse(PushedGroup.empty(key)))));
     }
 
-    private Optional<String> replace(
-            int tenant, GroupingKey key, UnaryOperator<Optional<PushedGroup>> edit)
+    private Optional<String> replace(int tenant, GroupingKey key, UnaryOperator<Optional<PushedGroup>> edit)
             throws IOException {
         PushedGroups.Id id = new PushedGroups.Id(tenant, key.hash());
         Stripe stripe = stripes.get(Math.floorMod(id.hashCode(), STRIPES));
         synchronized (stripe) {
             for (int i = 0; i < ATTEMPTS; i++) {
-                List<Stored> found = entries.lookUp(tenant, new PushLookup.OneGroup(id)).all();
-                Optional<PushedGroup> old =
-                        found.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(PushedGroup.read(found.get(0).pieces()));
+                List<Stored> found =
+                        entries.lookUp(tenant, new PushLookup.OneGroup(id)).all();
+                Optional<PushedGroup> old = found.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(PushedGroup.read(found.get(0).pieces()));
                 Optional<PushedGroup> next = edit.apply(old);
                 if (old.isEmpty() && next.isEmpty()) {
                     return Optional.empty();
@@ -141,34 +138,24 @@ public final class Pushgateway {
                 throw refused;
             }
             throw AlertingException.invalid(
-                    "a tenant may have "
-                            + PushedGroups.GROUPS_MAX
-                            + " pushed groups with 16 MiB in all: delete some");
+                    "a tenant may have " + PushedGroups.GROUPS_MAX + " pushed groups with 16 MiB in all: delete some");
         }
     }
 
     private void describe(int tenant, PushedGroup group) {
         group.families()
-                .forEach(
-                        (name, family) ->
-                                write.describe(
-                                        tenant,
-                                        name,
-                                        new MetricMetadata.Entry(
-                                                family.type(), family.help(), "")));
+                .forEach((name, family) ->
+                        write.describe(tenant, name, new MetricMetadata.Entry(family.type(), family.help(), "")));
     }
 
-    private Optional<String> store(int tenant, Map<Labels, Double> samples, long timeMillis)
-            throws IOException {
+    private Optional<String> store(int tenant, Map<Labels, Double> samples, long timeMillis) throws IOException {
         return write.store(
                         tenant,
                         Arrival.uncounted(),
-                        batch ->
-                                samples.forEach(
-                                        (labels, value) -> {
-                                            batch.series(labels);
-                                            batch.add(timeMillis, value);
-                                        }))
+                        batch -> samples.forEach((labels, value) -> {
+                            batch.series(labels);
+                            batch.add(timeMillis, value);
+                        }))
                 .reason();
     }
 

@@ -31,8 +31,7 @@ public final class Quantiles {
         int lower = (int) Math.max(0, Math.floor(rank));
         int upper = Math.min(count - 1, lower + 1);
         double weight = rank - Math.floor(rank);
-        return ranked(values, lower, unknown) * (1 - weight)
-                + ranked(values, upper, unknown) * weight;
+        return ranked(values, lower, unknown) * (1 - weight) + ranked(values, upper, unknown) * weight;
     }
 
     private static double ranked(double[] sorted, int rank, int unknown) {

@@ -17,27 +17,20 @@ public record Formats(List<String> protocols, String escaping, boolean isLegacy)
     private static final String PROTOBUF = "PrometheusProto";
     private static final String AGENT = "let a Prometheus agent scrape it and send by remote_write";
     private static final List<String> ESCAPINGS = List.of(UTF8, "underscores", "dots", "values");
-    private static final Map<String, String> TYPES =
-            Map.of(
-                    "OpenMetricsText1.0.0", "application/openmetrics-text;version=1.0.0",
-                    "OpenMetricsText0.0.1", "application/openmetrics-text;version=0.0.1",
-                    "PrometheusText1.0.0", "text/plain;version=1.0.0",
-                    "PrometheusText0.0.4", "text/plain;version=0.0.4");
+    private static final Map<String, String> TYPES = Map.of(
+            "OpenMetricsText1.0.0", "application/openmetrics-text;version=1.0.0",
+            "OpenMetricsText0.0.1", "application/openmetrics-text;version=0.0.1",
+            "PrometheusText1.0.0", "text/plain;version=1.0.0",
+            "PrometheusText0.0.4", "text/plain;version=0.0.4");
 
-    static final Formats USUAL =
-            new Formats(
-                    List.of(
-                            "OpenMetricsText1.0.0",
-                            "OpenMetricsText0.0.1",
-                            "PrometheusText1.0.0",
-                            "PrometheusText0.0.4"),
-                    UTF8,
-                    false);
+    static final Formats USUAL = new Formats(
+            List.of("OpenMetricsText1.0.0", "OpenMetricsText0.0.1", "PrometheusText1.0.0", "PrometheusText0.0.4"),
+            UTF8,
+            false);
 
     /** Reads the members that a job and {@code global} both have. */
     static Formats read(Section config, Formats usual) {
-        for (String name :
-                List.of("scrape_native_histograms", "convert_classic_histograms_to_nhcb")) {
+        for (String name : List.of("scrape_native_histograms", "convert_classic_histograms_to_nhcb")) {
             if (config.flag(name, false)) {
                 config.unsupported(name, "scrapes keep classic histograms only: " + AGENT);
             }
@@ -51,10 +44,9 @@ public record Formats(List<String> protocols, String escaping, boolean isLegacy)
         }
         boolean isLegacy = scheme.isEmpty() ? usual.isLegacy : scheme.equals("legacy");
         String implied = scheme.isEmpty() ? usual.escaping : isLegacy ? "underscores" : UTF8;
-        String escaping =
-                config.text("metric_name_escaping_scheme")
-                        .filter(text -> !text.isEmpty())
-                        .orElse(implied);
+        String escaping = config.text("metric_name_escaping_scheme")
+                .filter(text -> !text.isEmpty())
+                .orElse(implied);
         if (!ESCAPINGS.contains(escaping)) {
             throw config.invalid("metric_name_escaping_scheme", "it has to be one of " + ESCAPINGS);
         }

@@ -8,12 +8,7 @@ import io.windlass.metrics.promql.Durations;
  *
  * @param hasExtras whether a scrape also reports its time-out, its sample limit and its size
  */
-record JobDefaults(
-        long intervalMillis,
-        long timeoutMillis,
-        Limits limits,
-        Formats formats,
-        boolean hasExtras) {
+record JobDefaults(long intervalMillis, long timeoutMillis, Limits limits, Formats formats, boolean hasExtras) {
     static final long INTERVAL_MILLIS_MIN = 100;
 
     static final JobDefaults OF_FILES = every(60_000);
@@ -30,12 +25,9 @@ record JobDefaults(
             throw config.invalid("scrape_interval", "it has to be at least 100ms");
         }
         long timeout =
-                config.duration("scrape_timeout")
-                        .filter(set -> set > 0)
-                        .orElse(Math.min(timeoutMillis, interval));
+                config.duration("scrape_timeout").filter(set -> set > 0).orElse(Math.min(timeoutMillis, interval));
         if (timeout > interval) {
-            throw config.invalid(
-                    "scrape_timeout", "it is longer than the interval " + Durations.text(interval));
+            throw config.invalid("scrape_timeout", "it is longer than the interval " + Durations.text(interval));
         }
         if (config.has("scrape_failure_log_file")) {
             config.warn("scrape_failure_log_file", "/api/v1/targets has the last errors");

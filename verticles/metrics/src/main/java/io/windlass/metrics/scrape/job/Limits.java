@@ -15,17 +15,10 @@ import java.util.regex.Pattern;
  * @param dropped how many dropped targets are listed
  */
 public record Limits(
-        long bodyBytes,
-        long samples,
-        long labels,
-        long nameBytes,
-        long valueBytes,
-        long targets,
-        long dropped) {
+        long bodyBytes, long samples, long labels, long nameBytes, long valueBytes, long targets, long dropped) {
     static final Limits NONE = new Limits(0, 0, 0, 0, 0, 0, 0);
 
-    private static final Pattern SIZE =
-            Pattern.compile("0|(\\d{1,12}(?:\\.\\d{1,9})?)(?:([KMGTPE])i?)?B");
+    private static final Pattern SIZE = Pattern.compile("0|(\\d{1,12}(?:\\.\\d{1,9})?)(?:([KMGTPE])i?)?B");
     private static final int UNIT = 1_024;
 
     /** Reads the limits; those that are missing or 0 are {@code usual}. */

@@ -21,27 +21,23 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
     private static final int JOBS_MAX = 1_000;
 
     /** The members that change nothing of what is collected, with what takes their place. */
-    private static final Map<String, String> ELSEWHERE =
-            new TreeMap<>(
-                    Map.of(
-                            "rule_files",
-                            "upload each file with PUT /v1/alert-rules/NAME",
-                            "alerting",
-                            "the node routes alerts itself, and does not relabel them: upload"
-                                    + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
-                                    + " over to Alertmanager with a receiver",
-                            "remote_write",
-                            "forwarding is a setting of the node: set metrics.forward.url",
-                            "remote_read",
-                            "queries read only the samples of this store: copy others with"
-                                    + " windlass import",
-                            "storage",
-                            "late samples are always taken; set the retention with PUT"
-                                    + " /v1/retention",
-                            "tracing",
-                            "the node sends no traces",
-                            "runtime",
-                            "it tunes Go: memory.parts divides the heap"));
+    private static final Map<String, String> ELSEWHERE = new TreeMap<>(Map.of(
+            "rule_files",
+            "upload each file with PUT /v1/alert-rules/NAME",
+            "alerting",
+            "the node routes alerts itself, and does not relabel them: upload"
+                    + " alertmanager.yml with PUT /v1/alertmanager-config, or hand"
+                    + " over to Alertmanager with a receiver",
+            "remote_write",
+            "forwarding is a setting of the node: set metrics.forward.url",
+            "remote_read",
+            "queries read only the samples of this store: copy others with" + " windlass import",
+            "storage",
+            "late samples are always taken; set the retention with PUT" + " /v1/retention",
+            "tracing",
+            "the node sends no traces",
+            "runtime",
+            "it tunes Go: memory.parts divides the heap"));
 
     /**
      * Reads a file. It notes unsupported members and leaves them out.
@@ -67,12 +63,11 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
             }
             jobs.add(ScrapeJob.read(name, job, global, ShortForm.NONE, memory));
         }
-        ELSEWHERE.forEach(
-                (name, instead) -> {
-                    if (file.has(name)) {
-                        file.ignore(name, instead);
-                    }
-                });
+        ELSEWHERE.forEach((name, instead) -> {
+            if (file.has(name)) {
+                file.ignore(name, instead);
+            }
+        });
         if (file.has("scrape_config_files")) {
             file.unsupported("scrape_config_files", "put their jobs into scrape_configs");
         }
@@ -85,8 +80,7 @@ public record PrometheusConfig(List<ScrapeJob> jobs, Section file) {
 
     private static JobDefaults global(Section global) {
         JobDefaults defaults = JobDefaults.OF_FILES.with(global);
-        if (Globals.read(global).externalLabels().values().stream()
-                .anyMatch(value -> value.contains("$"))) {
+        if (Globals.read(global).externalLabels().values().stream().anyMatch(value -> value.contains("$"))) {
             global.warn("external_labels", "variables are not expanded: write their values");
         }
         if (global.duration("rule_query_offset").orElse(0L) > 0) {

@@ -24,13 +24,7 @@ public final class Relabeling {
     private static final int CHARS_MAX = 1 << 20;
 
     private static final List<String> MEMBERS =
-            List.of(
-                    "source_labels",
-                    "separator",
-                    "target_label",
-                    "regex",
-                    "modulus",
-                    "replacement");
+            List.of("source_labels", "separator", "target_label", "regex", "modulus", "replacement");
     private static final Map<String, String> USUAL =
             Map.of("separator", ";", "regex", "(.*)", "replacement", "$1", "modulus", "0");
 
@@ -77,7 +71,8 @@ public final class Relabeling {
 
     /** Reads the list {@code name}; {@code memory} counts the bytes of its expressions. */
     static Relabeling read(Section job, String name, LongConsumer memory) {
-        return new Relabeling(job.sections(name).stream().map(one -> step(one, memory)).toList());
+        return new Relabeling(
+                job.sections(name).stream().map(one -> step(one, memory)).toList());
     }
 
     private static Step step(Section rule, LongConsumer memory) {
@@ -94,15 +89,14 @@ public final class Relabeling {
         if (action == Action.HASHMOD && modulus == 0) {
             throw rule.invalid("modulus", "the action hashmod needs one from 1");
         }
-        Step step =
-                new Step(
-                        action,
-                        rule.texts("source_labels"),
-                        text(rule, "separator"),
-                        regex(rule, memory),
-                        modulus,
-                        text(rule, "target_label"),
-                        text(rule, "replacement"));
+        Step step = new Step(
+                action,
+                rule.texts("source_labels"),
+                text(rule, "separator"),
+                regex(rule, memory),
+                modulus,
+                text(rule, "target_label"),
+                text(rule, "replacement"));
         rule.end();
         return step;
     }
@@ -180,8 +174,7 @@ public final class Relabeling {
                 case UPPERCASE -> set(step.target(), cased(text, true));
                 case LABELDROP -> labels.keySet().removeIf(step.regex()::matches);
                 case LABELKEEP -> labels.keySet().removeIf(name -> !step.regex().matches(name));
-                case LABELMAP ->
-                        new TreeMap<>(labels).forEach((name, value) -> map(step, name, value));
+                case LABELMAP -> new TreeMap<>(labels).forEach((name, value) -> map(step, name, value));
                 default -> replace(step, text);
             }
         }
@@ -194,11 +187,7 @@ public final class Relabeling {
             Optional<String> value = step.regex().expand(text, step.replacement());
             if (value.isPresent()) {
                 boolean isTemplate = step.target().contains("$");
-                set(
-                        isTemplate
-                                ? step.regex().expand(text, step.target()).orElseThrow()
-                                : step.target(),
-                        value.get());
+                set(isTemplate ? step.regex().expand(text, step.target()).orElseThrow() : step.target(), value.get());
             }
         }
 
@@ -235,10 +224,8 @@ public final class Relabeling {
     /** The remainder of the last eight bytes of the MD5 sum. */
     private static String hash(String text, long modulus) {
         try {
-            byte[] sum =
-                    MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8));
-            return Long.toString(
-                    Long.remainderUnsigned(ByteBuffer.wrap(sum).getLong(Long.BYTES), modulus));
+            byte[] sum = MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8));
+            return Long.toString(Long.remainderUnsigned(ByteBuffer.wrap(sum).getLong(Long.BYTES), modulus));
         } catch (NoSuchAlgorithmException inEveryJdk) {
             throw new IllegalStateException(inEveryJdk);
         }

@@ -22,11 +22,7 @@ import java.util.function.LongConsumer;
  * @param config what a client has sent, with the warnings about it
  */
 public record ScrapeJob(
-        List<TargetGroup> groups,
-        List<TargetSource> sources,
-        TargetRules rules,
-        long intervalMillis,
-        Section config) {
+        List<TargetGroup> groups, List<TargetSource> sources, TargetRules rules, long intervalMillis, Section config) {
     private static final long CHECK_NANOS = 30_000_000_000L;
 
     /** Parses YAML or JSON. */
@@ -56,18 +52,15 @@ public record ScrapeJob(
         // A job that is cut out of a file begins with a dash.
         Section job = Section.of(body.isArray() && body.size() == 1 ? body.get(0) : body);
         ShortForm form = ShortForm.read(job);
-        if (!form.isUsed()
-                && job.names().stream().noneMatch(one -> one.matches("(static|.*_sd)_configs"))) {
-            throw QueryException.badData(
-                    "name targets, as [\"127.0.0.1:9100\"], a file or http address that has them,"
-                            + " static_configs, or file_sd_configs, http_sd_configs or"
-                            + " dns_sd_configs");
+        if (!form.isUsed() && job.names().stream().noneMatch(one -> one.matches("(static|.*_sd)_configs"))) {
+            throw QueryException.badData("name targets, as [\"127.0.0.1:9100\"], a file or http address that has them,"
+                    + " static_configs, or file_sd_configs, http_sd_configs or"
+                    + " dns_sd_configs");
         }
         return read(name, job, JobDefaults.every(form.intervalMillis()), form, memory);
     }
 
-    static ScrapeJob read(
-            String name, Section job, JobDefaults global, ShortForm form, LongConsumer memory) {
+    static ScrapeJob read(String name, Section job, JobDefaults global, ShortForm form, LongConsumer memory) {
         JobDefaults own = global.with(job);
         boolean hasOwnTimes = job.has("scrape_timeout") || job.has("scrape_interval");
         long timeout = form.isUsed() && !hasOwnTimes ? global.timeoutMillis() : own.timeoutMillis();
@@ -78,20 +71,16 @@ public record ScrapeJob(
         usual.put(TargetRules.PATH, job.text("metrics_path").orElse("/metrics"));
         usual.put(TargetRules.INTERVAL, Durations.text(own.intervalMillis()));
         usual.put(TargetRules.TIMEOUT, Durations.text(timeout));
-        parameters.forEach(
-                (key, values) ->
-                        values.stream()
-                                .limit(1)
-                                .forEach(first -> usual.put(TargetRules.PARAMETER + key, first)));
+        parameters.forEach((key, values) ->
+                values.stream().limit(1).forEach(first -> usual.put(TargetRules.PARAMETER + key, first)));
         usual.putAll(form.labels());
-        TargetRules rules =
-                new TargetRules(
-                        name,
-                        usual,
-                        parameters,
-                        Relabeling.read(job, "relabel_configs", memory),
-                        ScrapeOptions.read(job, own, memory),
-                        form.isUsed());
+        TargetRules rules = new TargetRules(
+                name,
+                usual,
+                parameters,
+                Relabeling.read(job, "relabel_configs", memory),
+                ScrapeOptions.read(job, own, memory),
+                form.isUsed());
         List<TargetGroup> groups = new ArrayList<>(form.groups());
         for (Section group : job.sections("static_configs")) {
             groups.add(new TargetGroup(group.texts("targets"), group.textsByName("labels")));
@@ -139,8 +128,7 @@ public record ScrapeJob(
                 throw QueryException.badData("relabeling them takes more than 30 seconds");
             }
         } catch (QueryException wrong) {
-            throw config.invalid(
-                    rules.isShort() ? "targets" : "static_configs", wrong.getMessage());
+            throw config.invalid(rules.isShort() ? "targets" : "static_configs", wrong.getMessage());
         }
     }
 
@@ -159,10 +147,8 @@ public record ScrapeJob(
     public boolean hasSecretFiles() {
         return !rules.options().http().files().isEmpty()
                 || sources.stream()
-                        .anyMatch(
-                                one ->
-                                        one instanceof TargetSource.Listing list
-                                                && !list.http().files().isEmpty());
+                        .anyMatch(one -> one instanceof TargetSource.Listing list
+                                && !list.http().files().isEmpty());
     }
 
     /** Whether it discovers targets in files of the node. */

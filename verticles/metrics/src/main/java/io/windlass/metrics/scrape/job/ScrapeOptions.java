@@ -36,12 +36,10 @@ public record ScrapeOptions(
     private static final Pattern LEGACY_METRIC = Pattern.compile("[a-zA-Z_:][\\w:]*");
 
     /** The options of a job that sets none. */
-    public static final ScrapeOptions USUAL =
-            read(Section.empty(), JobDefaults.OF_FILES, any -> {});
+    public static final ScrapeOptions USUAL = read(Section.empty(), JobDefaults.OF_FILES, any -> {});
 
     static ScrapeOptions read(Section job, JobDefaults shared, LongConsumer memory) {
-        for (String name :
-                List.of("native_histogram_bucket_limit", "native_histogram_min_bucket_factor")) {
+        for (String name : List.of("native_histogram_bucket_limit", "native_histogram_min_bucket_factor")) {
             if (job.has(name)) {
                 job.warn(name, "scrapes keep classic histograms only");
             }
@@ -85,23 +83,20 @@ public record ScrapeOptions(
     /** The labels of the target win; those of the series get a free name {@code exported_...}. */
     private static void impose(Labels target, Map<String, String> labels) {
         Map<String, String> replaced =
-                new TreeMap<>(
-                        Comparator.comparing(String::length)
-                                .thenComparing(Comparator.naturalOrder()));
+                new TreeMap<>(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()));
         for (int i = 0; i < target.size(); i++) {
             String value = labels.put(target.name(i), target.value(i));
             if (value != null) {
                 replaced.put(target.name(i), value);
             }
         }
-        replaced.forEach(
-                (name, value) -> {
-                    String free = name;
-                    while (labels.containsKey(free)) {
-                        free = "exported_" + free;
-                    }
-                    labels.put(free, value);
-                });
+        replaced.forEach((name, value) -> {
+            String free = name;
+            while (labels.containsKey(free)) {
+                free = "exported_" + free;
+            }
+            labels.put(free, value);
+        });
     }
 
     private void check(Map<String, String> labels) {
@@ -112,8 +107,7 @@ public record ScrapeOptions(
         if (hasLegacyNames
                 && !(LEGACY_METRIC.matcher(metric).matches()
                         && labels.keySet().stream().allMatch(LEGACY_LABEL.asMatchPredicate()))) {
-            throw QueryException.badData(
-                    "invalid metric name or label names (metric: " + metric + ")");
+            throw QueryException.badData("invalid metric name or label names (metric: " + metric + ")");
         }
         Optional<String> limit = limits.exceededBy(labels);
         if (limit.isPresent()) {

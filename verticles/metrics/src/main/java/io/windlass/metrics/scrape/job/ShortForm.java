@@ -17,22 +17,12 @@ import java.util.TreeMap;
  * @param labels of all targets, those that are discovered too
  */
 record ShortForm(
-        List<TargetGroup> groups,
-        List<TargetSource> sources,
-        Map<String, String> labels,
-        long intervalMillis) {
+        List<TargetGroup> groups, List<TargetSource> sources, Map<String, String> labels, long intervalMillis) {
     static final ShortForm NONE = new ShortForm(List.of(), List.of(), Map.of(), 0);
 
     /** A job with no other members is known to the nodes of every format. */
     static final Set<String> MEMBERS =
-            Set.of(
-                    "targets",
-                    "labels",
-                    "file",
-                    "http",
-                    "metrics_path",
-                    "scheme",
-                    "interval_seconds");
+            Set.of("targets", "labels", "file", "http", "metrics_path", "scheme", "interval_seconds");
 
     private static final int INTERVAL_SECONDS = 15;
     private static final int INTERVAL_SECONDS_MAX = 3_600;
@@ -44,16 +34,13 @@ record ShortForm(
         JsonNode body = job.node();
         List<TargetSource> sources = new ArrayList<>();
         long files = TargetSource.LocalFiles.REFRESH_MILLIS;
-        text(body, "file")
-                .ifPresent(path -> sources.add(new TargetSource.LocalFiles(path, false, files)));
+        text(body, "file").ifPresent(path -> sources.add(new TargetSource.LocalFiles(path, false, files)));
         HttpOptions http = ScrapeOptions.USUAL.http();
-        text(body, "http")
-                .ifPresent(url -> sources.add(new TargetSource.Listing(url, http, REFRESH_MILLIS)));
+        text(body, "http").ifPresent(url -> sources.add(new TargetSource.Listing(url, http, REFRESH_MILLIS)));
         JsonNode seconds = body.path("interval_seconds");
         int interval = seconds.isMissingNode() ? INTERVAL_SECONDS : seconds.asInt(0);
         if (interval < 1 || interval > INTERVAL_SECONDS_MAX) {
-            throw QueryException.badData(
-                    "interval_seconds has to be from 1 to " + INTERVAL_SECONDS_MAX);
+            throw QueryException.badData("interval_seconds has to be from 1 to " + INTERVAL_SECONDS_MAX);
         }
         if (body.has("interval_seconds") && job.has("scrape_interval")) {
             throw job.invalid("scrape_interval", "give either it or interval_seconds");
@@ -70,8 +57,7 @@ record ShortForm(
     private static TargetGroup group(JsonNode body) {
         JsonNode targets = body.path("targets");
         if (!targets.isArray() || targets.size() > TARGETS_MAX) {
-            throw QueryException.badData(
-                    "targets has to be a list of at most " + TARGETS_MAX + " addresses");
+            throw QueryException.badData("targets has to be a list of at most " + TARGETS_MAX + " addresses");
         }
         List<String> addresses = new ArrayList<>();
         targets.forEach(target -> addresses.add(target.isTextual() ? target.textValue() : ""));
@@ -83,8 +69,7 @@ record ShortForm(
         for (Map.Entry<String, JsonNode> label : body.path("labels").properties()) {
             if (!label.getKey().matches("[a-zA-Z_]\\w*") || !label.getValue().isTextual()) {
                 throw QueryException.badData(
-                        "labels are names with texts, as {\"pool\":\"a\"}: look at "
-                                + label.getKey());
+                        "labels are names with texts, as {\"pool\":\"a\"}: look at " + label.getKey());
             }
             labels.put(label.getKey(), label.getValue().textValue());
         }

@@ -23,15 +23,7 @@ public record Target(
     /** The node itself. */
     public static Target own(Labels labels, long intervalMillis) {
         long timeout = JobDefaults.OF_FILES.timeoutMillis();
-        return new Target(
-                0,
-                labels.get("job"),
-                "",
-                labels,
-                labels,
-                intervalMillis,
-                timeout,
-                ScrapeOptions.USUAL);
+        return new Target(0, labels.get("job"), "", labels, labels, intervalMillis, timeout, ScrapeOptions.USUAL);
     }
 
     public boolean isOwn() {

@@ -21,8 +21,7 @@ public record TargetGroup(List<String> targets, Map<String, String> labels) {
         JsonNode all = ScrapeJob.tree(bytes);
         if (!all.isArray() && !all.isMissingNode() && !all.isNull()) {
             throw QueryException.badData(
-                    "discovered targets have to be a list, as"
-                            + " [{\"targets\":[\"127.0.0.1:9100\"]}]");
+                    "discovered targets have to be a list, as" + " [{\"targets\":[\"127.0.0.1:9100\"]}]");
         }
         List<TargetGroup> groups = new ArrayList<>();
         for (JsonNode one : all) {

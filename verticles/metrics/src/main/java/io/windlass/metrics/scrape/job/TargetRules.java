@@ -58,24 +58,12 @@ public record TargetRules(
         String url = url(labels);
         long interval = Durations.millis(labels.getOrDefault(INTERVAL, ""));
         long timeout = Durations.millis(labels.getOrDefault(TIMEOUT, ""));
-        if (interval < JobDefaults.INTERVAL_MILLIS_MIN
-                || timeout == 0
-                || (timeout > interval && !isShort)) {
-            throw QueryException.badData(
-                    INTERVAL + " has to be at least 100ms, and " + TIMEOUT + " at most as long");
+        if (interval < JobDefaults.INTERVAL_MILLIS_MIN || timeout == 0 || (timeout > interval && !isShort)) {
+            throw QueryException.badData(INTERVAL + " has to be at least 100ms, and " + TIMEOUT + " at most as long");
         }
         labels.putIfAbsent("instance", labels.get(ADDRESS));
         labels.keySet().removeIf(name -> name.startsWith("__"));
-        return Optional.of(
-                new Target(
-                        tenant,
-                        pool,
-                        url,
-                        Labels.of(labels),
-                        discovered,
-                        interval,
-                        timeout,
-                        options));
+        return Optional.of(new Target(tenant, pool, url, Labels.of(labels), discovered, interval, timeout, options));
     }
 
     private String url(Map<String, String> labels) {
@@ -101,19 +89,16 @@ public record TargetRules(
     /** A label replaces the first value of its parameter. */
     private String query(Map<String, String> labels) {
         Map<String, List<String>> all = new TreeMap<>(parameters);
-        labels.forEach(
-                (label, value) -> {
-                    if (label.startsWith(PARAMETER)) {
-                        String name = label.substring(PARAMETER.length());
-                        List<String> values = new ArrayList<>(List.of(value));
-                        all.getOrDefault(name, List.of()).stream().skip(1).forEach(values::add);
-                        all.put(name, values);
-                    }
-                });
+        labels.forEach((label, value) -> {
+            if (label.startsWith(PARAMETER)) {
+                String name = label.substring(PARAMETER.length());
+                List<String> values = new ArrayList<>(List.of(value));
+                all.getOrDefault(name, List.of()).stream().skip(1).forEach(values::add);
+                all.put(name, values);
+            }
+        });
         StringJoiner query = new StringJoiner("&");
-        all.forEach(
-                (name, values) ->
-                        values.forEach(value -> query.add(encoded(name) + "=" + encoded(value))));
+        all.forEach((name, values) -> values.forEach(value -> query.add(encoded(name) + "=" + encoded(value))));
         return query.toString();
     }
 

@@ -35,8 +35,7 @@ public sealed interface TargetSource {
     record Listing(String url, HttpOptions http, long refreshMillis) implements TargetSource {}
 
     /** The records of a name; {@code port} is for the types that have none. */
-    record DnsName(String name, DnsType type, int port, long refreshMillis)
-            implements TargetSource {}
+    record DnsName(String name, DnsType type, int port, long refreshMillis) implements TargetSource {}
 
     /** The types of records that name targets. */
     enum DnsType {

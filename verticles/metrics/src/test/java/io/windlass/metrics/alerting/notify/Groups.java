@@ -17,8 +17,7 @@ import java.util.stream.IntStream;
 final class Groups {
     static final long START = 1_600_000_000_120L;
     static final NotifierSettings NO_PROVIDERS =
-            new NotifierSettings(
-                    Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), "");
+            new NotifierSettings(Optional.empty(), "", new NotifierSettings.Phone("", "", Secret.NONE, ""), "");
 
     private Groups() {}
 
@@ -47,10 +46,9 @@ final class Groups {
     }
 
     static AlertGroup of(int hosts, String summary, boolean isFiring) {
-        return of(
-                IntStream.range(0, hosts)
-                        .mapToObj(i -> alert("h" + i, summary, isFiring))
-                        .toList());
+        return of(IntStream.range(0, hosts)
+                .mapToObj(i -> alert("h" + i, summary, isFiring))
+                .toList());
     }
 
     /** The first receiver of an alertmanager.yml. */
@@ -66,8 +64,7 @@ final class Groups {
     }
 
     /** Sends what {@code receiver} makes of {@code group}, as tenant 2. */
-    static List<Sent> send(
-            Receiver receiver, AlertGroup group, Outside outside, NotifierSettings settings) {
+    static List<Sent> send(Receiver receiver, AlertGroup group, Outside outside, NotifierSettings settings) {
         Map<String, Notification> logged = new LinkedHashMap<>();
         for (Integration integration : receiver.integrations()) {
             for (Notification message : integration.notifications(group)) {
@@ -81,8 +78,7 @@ final class Groups {
         for (Notification message : logged.values()) {
             if (message.way() != Notification.Way.PART) {
                 CompletableFuture<Sent> sent = new CompletableFuture<>();
-                new NotificationSender(outside, settings)
-                        .send(2, message, logged, receiver, START, sent::complete);
+                new NotificationSender(outside, settings).send(2, message, logged, receiver, START, sent::complete);
                 outcomes.add(sent.join());
             }
         }

@@ -21,14 +21,13 @@ import org.junit.jupiter.api.Test;
 
 /** The mail that is handed to a relay; no test of this class opens a connection. */
 class MailTest {
-    private static final Relay OF_NODE =
-            new Relay(
-                    "node.invalid",
-                    587,
-                    Security.STARTTLS,
-                    Tls.USUAL,
-                    "node",
-                    new Login("node", Secret.of("secret"), Secret.NONE, ""));
+    private static final Relay OF_NODE = new Relay(
+            "node.invalid",
+            587,
+            Security.STARTTLS,
+            Tls.USUAL,
+            "node",
+            new Login("node", Secret.of("secret"), Secret.NONE, ""));
     private static final AlertGroup ONE = Groups.of(1, "down", true);
 
     private final List<MailCall> calls = new ArrayList<>();
@@ -41,8 +40,7 @@ class MailTest {
                     calls.add((MailCall) call);
                     onResult.accept(CallResult.of(200, JsonMembers.NONE));
                 },
-                new NotifierSettings(
-                        Optional.of(OF_NODE), "node@example.org", Groups.NO_PROVIDERS.phone(), ""));
+                new NotifierSettings(Optional.of(OF_NODE), "node@example.org", Groups.NO_PROVIDERS.phone(), ""));
     }
 
     private String content(String receiver, AlertGroup group) {
@@ -52,24 +50,19 @@ class MailTest {
 
     @Test
     void aSmarthostIsTheTenantsAndNeverGetsTheLoginOfTheNode() {
-        content(
-                "email_configs: [{to: a@b.c, from: me@b.c, smarthost: 'own.invalid:587'},"
-                        + " {to: a@b.c}]",
-                ONE);
+        content("email_configs: [{to: a@b.c, from: me@b.c, smarthost: 'own.invalid:587'}," + " {to: a@b.c}]", ONE);
 
-        Relay own =
-                new Relay(
-                        "own.invalid", 587, Security.STARTTLS, Tls.USUAL, "localhost", Login.NONE);
+        Relay own = new Relay("own.invalid", 587, Security.STARTTLS, Tls.USUAL, "localhost", Login.NONE);
         assertEquals(List.of(own, OF_NODE), calls.stream().map(MailCall::relay).toList());
         assertEquals(List.of(2, 0), calls.stream().map(MailCall::tenant).toList());
         assertEquals(
-                List.of("me@b.c", "node@example.org"), calls.stream().map(MailCall::from).toList());
+                List.of("me@b.c", "node@example.org"),
+                calls.stream().map(MailCall::from).toList());
     }
 
     @Test
     void anItemInheritsFromGlobalWhatItDoesNotSay() {
-        String file =
-                """
+        String file = """
                 global: {smtp_smarthost: 'a.invalid:465', smtp_from: 'Ops <me@b.c>', smtp_hello: hi,
                          smtp_auth_username: ann, smtp_auth_password: one, smtp_require_tls: false}
                 receivers:
@@ -97,40 +90,34 @@ class MailTest {
     void theTextOfAnAlertBecomesNoHeaderAddressOrMarkup() {
         AlertGroup group = Groups.of(1, "x\r\nBcc: eve@b.c\r\n\r\n<script>", true);
         String said = "'{{ .CommonAnnotations.summary }}'";
-        String[] mail =
-                content(
-                                "email_configs: [{to: a@b.c, headers: {subject: %s, X-A: %s}}]"
-                                        .formatted(said, said),
-                                group)
-                        .split("\n\n", 2);
+        String[] mail = content(
+                        "email_configs: [{to: a@b.c, headers: {subject: %s, X-A: %s}}]".formatted(said, said), group)
+                .split("\n\n", 2);
 
         assertTrue(mail[0].contains("Subject: x  Bcc: eve@b.c    <script>\n"), mail[0]);
         assertFalse(mail[0].contains("\nBcc"), mail[0]);
         assertTrue(mail[1].replace("=\n", "").contains("&lt;script&gt;"), mail[1]);
-        assertTrue(
-                send(Groups.receiver("email_configs: [{to: %s}]".formatted(said)), group)
-                        .get(0)
-                        .isRefused());
+        assertTrue(send(Groups.receiver("email_configs: [{to: %s}]".formatted(said)), group)
+                .get(0)
+                .isRefused());
         assertEquals(1, calls.size());
     }
 
     @Test
     void aMailIsAsciiInShortLinesWithBothOfItsParts() {
-        String mail =
-                content(
-                        "email_configs: [{to: 'Zoë <z@b.c>',"
-                                + " headers: {Subject: Größe der Platte},"
-                                + " text: '{{ .CommonAnnotations.summary }}'}]",
-                        Groups.of(1, "x".repeat(3_000), true));
+        String mail = content(
+                "email_configs: [{to: 'Zoë <z@b.c>',"
+                        + " headers: {Subject: Größe der Platte},"
+                        + " text: '{{ .CommonAnnotations.summary }}'}]",
+                Groups.of(1, "x".repeat(3_000), true));
 
         assertTrue(mail.lines().allMatch(line -> line.matches("[\t -~]{0,998}")), mail);
-        for (String part :
-                List.of(
-                        "Subject: =?UTF-8?B?R3LDtsOfZSBkZXIgUA==?=\n =?UTF-8?B?bGF0dGU=?=\n",
-                        "To: =?UTF-8?B?Wm/Dqw==?= <z@b.c>",
-                        "multipart/alternative",
-                        "text/plain",
-                        "text/html")) {
+        for (String part : List.of(
+                "Subject: =?UTF-8?B?R3LDtsOfZSBkZXIgUA==?=\n =?UTF-8?B?bGF0dGU=?=\n",
+                "To: =?UTF-8?B?Wm/Dqw==?= <z@b.c>",
+                "multipart/alternative",
+                "text/plain",
+                "text/html")) {
             assertTrue(mail.contains(part), part);
         }
     }
@@ -156,24 +143,18 @@ class MailTest {
 
                 <p>
                 --B--
-                """
-                        .formatted("x".repeat(73)),
+                """.formatted("x".repeat(73)),
                 Mime.body("ü= a \n" + "x".repeat(74), "<p>").replaceAll("\\p{XDigit}{64}", "B"));
     }
 
     @Test
     void theShortFormHasEachAlertWithItsLink() {
-        String mail =
-                content(
-                        "email: {to: [a@b.c]}",
-                        Groups.of(
-                                List.of(
-                                        Groups.alert("a", "gone", false),
-                                        Groups.alert("b", "down", true))));
+        String mail = content(
+                "email: {to: [a@b.c]}",
+                Groups.of(List.of(Groups.alert("a", "gone", false), Groups.alert("b", "down", true))));
 
         assertTrue(mail.contains("Subject: [FIRING:1] Down\n"), mail);
-        assertEquals(
-                """
+        assertEquals("""
                 FIRING Down
                 summary: down
                 labels: {alertname="Down", instance="b", job="node"}
@@ -189,8 +170,7 @@ class MailTest {
                 source: http://node.example/graph?a=1&b=2
 
                 http://node.example/console/alerts
-                """,
-                mail.split("\n\n", 2)[1]);
+                """, mail.split("\n\n", 2)[1]);
     }
 
     @Test

@@ -29,17 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ParityTest {
     private static final String FIRING_ONLY = "/services/T/B/other";
     private static final List<String> PATHS =
-            List.of(
-                    "/hook",
-                    "/hook/few",
-                    "/services/T/B/key",
-                    FIRING_ONLY,
-                    "/v2/enqueue",
-                    "/eu/v2/enqueue");
+            List.of("/hook", "/hook/few", "/services/T/B/key", FIRING_ONLY, "/v2/enqueue", "/eu/v2/enqueue");
 
     private static final Map<String, String> GROUP = Map.of("alertname", "HostDown", "Zone", "eu");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static GroupedAlert alert(boolean isFiring, String... pairs) {
         Map<String, String> labels = new HashMap<>(GROUP);
@@ -48,19 +43,9 @@ class ParityTest {
             labels.put(pairs[i], pairs[i + 1]);
         }
         Map<String, String> annotations =
-                Map.of(
-                        "summary",
-                        "<" + String.join(" ", pairs) + "> ü\n\"",
-                        "runbook",
-                        "https://wiki");
+                Map.of("summary", "<" + String.join(" ", pairs) + "> ü\n\"", "runbook", "https://wiki");
         return new GroupedAlert(
-                labels,
-                annotations,
-                isFiring,
-                Groups.START,
-                Groups.START + 3_725_880,
-                "http://p/graph?a=1&b=2",
-                "");
+                labels, annotations, isFiring, Groups.START, Groups.START + 3_725_880, "http://p/graph?a=1&b=2", "");
     }
 
     private static List<GroupedAlert> alerts(boolean isFirstFiring, boolean areOthersFiring) {
@@ -90,11 +75,10 @@ class ParityTest {
             String address = "127.0.0.1:" + FreePort.next();
             Process peer = start(address);
             try {
-                for (List<GroupedAlert> alerts :
-                        List.of(
-                                alerts(true, true),
-                                alerts(false, true),
-                                alerts(false, false).subList(1, 7))) {
+                for (List<GroupedAlert> alerts : List.of(
+                        alerts(true, true),
+                        alerts(false, true),
+                        alerts(false, false).subList(1, 7))) {
                     compare(services, receiver, address, alerts);
                 }
             } finally {
@@ -118,18 +102,14 @@ class ParityTest {
     }
 
     /** Alertmanager may flush while it takes in the alerts, so its last message counts. */
-    private static void compare(
-            StandIns services, Receiver receiver, String address, List<GroupedAlert> alerts) {
+    private static void compare(StandIns services, Receiver receiver, String address, List<GroupedAlert> alerts) {
         Map<String, String> ours = new HashMap<>();
         String groupKey = "{}:{Zone=\"eu\", alertname=\"HostDown\"}";
         Groups.send(
                 receiver,
-                new AlertGroup(
-                        "team.a", "", groupKey, GROUP, alerts, "", "http://node.example", 0, true),
+                new AlertGroup("team.a", "", groupKey, GROUP, alerts, "", "http://node.example", 0, true),
                 (call, onResult) -> {
-                    ours.put(
-                            URI.create(((HttpCall) call).url()).getPath(),
-                            ((HttpCall) call).body());
+                    ours.put(URI.create(((HttpCall) call).url()).getPath(), ((HttpCall) call).body());
                     onResult.accept(CallResult.of(200, JsonMembers.NONE));
                 },
                 Groups.NO_PROVIDERS);
@@ -139,8 +119,7 @@ class ParityTest {
         for (String path : PATHS) {
             // The end of an alert is no news without send_resolved.
             if (alerts.get(0).firing() || !path.equals(FIRING_ONLY)) {
-                Await.untilAsserted(
-                        () -> assertEquals(last(services, path), Json.tree(ours.get(path)), path));
+                Await.untilAsserted(() -> assertEquals(last(services, path), Json.tree(ours.get(path)), path));
             }
         }
     }
@@ -152,30 +131,20 @@ class ParityTest {
     }
 
     private static boolean post(String address, List<GroupedAlert> alerts) {
-        List<Map<String, Object>> body =
-                alerts.stream()
-                        .map(
-                                alert ->
-                                        Map.<String, Object>of(
-                                                "labels", alert.labels(),
-                                                "annotations", alert.annotations(),
-                                                "generatorURL", alert.generatorUrl(),
-                                                "startsAt",
-                                                        Instant.ofEpochMilli(alert.startsAt())
-                                                                .toString(),
-                                                "endsAt",
-                                                        alert.firing()
-                                                                ? "2200-01-01T00:00:00Z"
-                                                                : Instant.ofEpochMilli(
-                                                                                alert.endsAt())
-                                                                        .toString()))
-                        .toList();
+        List<Map<String, Object>> body = alerts.stream()
+                .map(alert -> Map.<String, Object>of(
+                        "labels", alert.labels(),
+                        "annotations", alert.annotations(),
+                        "generatorURL", alert.generatorUrl(),
+                        "startsAt", Instant.ofEpochMilli(alert.startsAt()).toString(),
+                        "endsAt",
+                                alert.firing()
+                                        ? "2200-01-01T00:00:00Z"
+                                        : Instant.ofEpochMilli(alert.endsAt()).toString()))
+                .toList();
         try {
-            var call =
-                    (HttpURLConnection)
-                            URI.create("http://" + address + "/api/v2/alerts")
-                                    .toURL()
-                                    .openConnection();
+            var call = (HttpURLConnection)
+                    URI.create("http://" + address + "/api/v2/alerts").toURL().openConnection();
             call.setRequestProperty("Content-Type", "application/json");
             call.setDoOutput(true);
             call.getOutputStream().write(Json.write(body).getBytes(StandardCharsets.UTF_8));

@@ -18,11 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReceiversTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '~',
-            textBlock =
-"""
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
 opsgenie_configs: [{api_key: k}] | opsgenie_configs: this integration is not supported
 slack_configs: [{}] | slack_configs[0].api_url: it is missing
 slack_configs: [{api_url: 'http://a', titel: x}] | slack_configs[0].titel: there is no such
@@ -43,17 +39,15 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
 """)
     void whatCannotWorkIsRefusedWithItsPath(String member, String refusal) {
         String file = "receivers: [{name: a, " + member + "}]";
-        String message =
-                assertThrows(QueryException.class, () -> Groups.configured(file, Map.of()))
-                        .getMessage();
+        String message = assertThrows(QueryException.class, () -> Groups.configured(file, Map.of()))
+                .getMessage();
 
         assertTrue(message.startsWith("receivers[0]." + refusal), message);
     }
 
     @Test
     void noSecretIsShown() {
-        String file =
-                """
+        String file = """
                 global: {smtp_auth_password: SECRET, smtp_auth_secret: SECRET,
                          slack_api_url: 'http://a/SECRET', opsgenie_api_key: SECRET}
                 receivers:
@@ -70,15 +64,14 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
 
     @Test
     void aMessageOnTheLogHasNoSecretOfItsIntegration() {
-        Receiver receiver =
-                Groups.receiver(
-                        """
+        Receiver receiver = Groups.receiver("""
                         webhook_configs: [{url: 'http://u:SECRET@a/SECRET?SECRET'}]
                         slack_configs: [{api_url: 'http://a/SECRET'}]
                         pagerduty_configs: [{routing_key: SECRET, url: 'http://a'}]
                         """);
         for (Integration integration : receiver.integrations()) {
-            Notification message = integration.notifications(Groups.of(1, "", true)).get(0);
+            Notification message =
+                    integration.notifications(Groups.of(1, "", true)).get(0);
             assertEquals("http://a", message.to());
             assertFalse(Json.write(message).contains("SECRET"), integration.key());
         }
@@ -86,21 +79,19 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
 
     @Test
     void aConfigurationSeesTheTemplateFilesThatItNames() {
-        Map<String, String> files =
-                Map.of(
-                        "a.tmpl",
-                        "{{ define \"slack.default.text\" }}mine{{ end }}",
-                        "b.txt",
-                        "{{ define \"slack.default.text\" }}no{{ end }}"
-                                + "{{ define \"b\" }}{{ end }}");
-        String yaml =
-                """
+        Map<String, String> files = Map.of(
+                "a.tmpl",
+                "{{ define \"slack.default.text\" }}mine{{ end }}",
+                "b.txt",
+                "{{ define \"slack.default.text\" }}no{{ end }}" + "{{ define \"b\" }}{{ end }}");
+        String yaml = """
                 templates: ['/etc/alertmanager/*.tmpl', c.tmpl]
                 receivers:
                   - {name: a, slack_configs: [{api_url: 'http://a', footer: '{{ template "b" }}'}]}
                 """;
         Section file = Section.of(Json.tree(yaml));
-        Integration slack = new Receivers(files).read(file).get("a").integrations().get(0);
+        Integration slack =
+                new Receivers(files).read(file).get("a").integrations().get(0);
 
         String body = slack.notifications(Groups.of(1, "", true)).get(0).body();
         assertEquals("mine", Json.tree(body).at("/attachments/0/text").asText());
@@ -113,11 +104,7 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
 
     /** The functions that are younger than the Alertmanager of {@link ParityTest}, and failures. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            quoteCharacter = '~',
-            textBlock =
-"""
+    @CsvSource(delimiter = '#', quoteCharacter = '~', textBlock = """
 {{ .StartsAt | tz "Europe/Berlin" | date "15:04 MST Z07:00" }} # 14:26 CEST +02:00
 {{ since .StartsAt }} {{ since .StartsAt | humanizeDuration }} # 1m30s 1m 30s
 {{ trimSpace " a " }}{{ urlUnescape "%2F" }}{{ toJson .Annotations }} # a/{"summary":"<i>"}
@@ -133,15 +120,12 @@ a{{ .Lables }} # a<error expanding template: can't evaluate field Lables>
 
     @Test
     void htmlEscapesValuesUnlessTheyAreMarkedSafe() {
-        var fields =
-                GroupData.fields(Groups.of(1, "javascript:<i> x", true), TemplateFiles.BUILT_IN);
-        String field =
-                "{{ $s := .CommonAnnotations.summary }}"
-                        + "<a href=\"{{ $s }}\" title={{ $s }}>{{ $s }}|{{ safeHtml $s }}";
+        var fields = GroupData.fields(Groups.of(1, "javascript:<i> x", true), TemplateFiles.BUILT_IN);
+        String field = "{{ $s := .CommonAnnotations.summary }}"
+                + "<a href=\"{{ $s }}\" title={{ $s }}>{{ $s }}|{{ safeHtml $s }}";
 
         assertEquals(
-                "<a href=\"#ZgotmplZ\" title=javascript:&lt;i&gt;&#32;x>"
-                        + "javascript:&lt;i&gt; x|javascript:<i> x",
+                "<a href=\"#ZgotmplZ\" title=javascript:&lt;i&gt;&#32;x>" + "javascript:&lt;i&gt; x|javascript:<i> x",
                 fields.html(field));
     }
 }

@@ -27,10 +27,7 @@ class ServicesTest {
     private static final Sent DELIVERED = new Sent(true, false, "ok", 0);
     private static final Vertx VERTX = Vertx.vertx();
     private static final Outside OUTSIDE =
-            new OutsideCalls(
-                    new HttpCalls(VERTX, EgressSettings.of(new AddressPolicy(List.of(), true))),
-                    null,
-                    null);
+            new OutsideCalls(new HttpCalls(VERTX, EgressSettings.of(new AddressPolicy(List.of(), true))), null, null);
     private static final AlertGroup ONE = Groups.of(1, "down", true);
 
     private final StandIns services = new StandIns();
@@ -47,15 +44,10 @@ class ServicesTest {
     }
 
     private List<Sent> send(String receiver, AlertGroup group) {
-        var phone =
-                new NotifierSettings.Phone(
-                        services.url(), StandIns.ACCOUNT, Secret.of(token), "+15550000000");
+        var phone = new NotifierSettings.Phone(services.url(), StandIns.ACCOUNT, Secret.of(token), "+15550000000");
         String yaml = receiver.replace("URL", services.url()).replace("KEY", StandIns.ROUTING_KEY);
         return Groups.send(
-                Groups.receiver(yaml),
-                group,
-                OUTSIDE,
-                new NotifierSettings(Optional.empty(), "", phone, ""));
+                Groups.receiver(yaml), group, OUTSIDE, new NotifierSettings(Optional.empty(), "", phone, ""));
     }
 
     private JsonNode first(String path) {
@@ -70,9 +62,7 @@ class ServicesTest {
     void pagerDutyKeepsOneAlertOpenUntilAllOfTheGroupHaveEnded() {
         String pager = "pagerduty_configs: [{url: 'URL/v2/enqueue', routing_key: KEY}]";
         send(pager, ONE);
-        send(
-                pager,
-                Groups.of(List.of(Groups.alert("h0", "", false), Groups.alert("h1", "", true))));
+        send(pager, Groups.of(List.of(Groups.alert("h0", "", false), Groups.alert("h1", "", true))));
         assertEquals(1, services.open.size());
 
         assertEquals(List.of(DELIVERED), send(pager, Groups.of(2, "", false)));
@@ -81,8 +71,7 @@ class ServicesTest {
 
     @Test
     void aStormAndEmptyFieldsStayWithinWhatPagerDutyTakes() {
-        String pager =
-                """
+        String pager = """
                 pagerduty_configs:
                   - {url: 'URL/v2/enqueue', routing_key: KEY,
                      description: '{{ range .Alerts }}{{ .Annotations.summary }}{{ end }}'}
@@ -90,9 +79,7 @@ class ServicesTest {
                      source: '', severity: '{{ .GroupLabels.a }}'}
                 """;
 
-        assertEquals(
-                List.of(DELIVERED, DELIVERED),
-                send(pager, Groups.of(2_000, "🔥".repeat(99), true)));
+        assertEquals(List.of(DELIVERED, DELIVERED), send(pager, Groups.of(2_000, "🔥".repeat(99), true)));
         JsonNode payload = first("/v2/enqueue").path("payload");
         assertEquals("🔥".repeat(1_023) + "…", payload.path("summary").asText());
         assertEquals("2000", payload.at("/custom_details/num_firing").asText());
@@ -105,18 +92,15 @@ class ServicesTest {
                 refused("status 400: [routing_key is invalid]"),
                 send("pagerduty_configs: [{url: 'URL/v2/enqueue', routing_key: short}]", ONE));
         assertEquals(
-                refused("status 404"),
-                send("slack_configs: [{api_url: 'URL/services/T/B/key', channel: '#no'}]", ONE));
+                refused("status 404"), send("slack_configs: [{api_url: 'URL/services/T/B/key', channel: '#no'}]", ONE));
         assertEquals(refused("status 400: error 21211"), send("phone: {to: ['123']}", ONE));
         token = "old";
-        assertEquals(
-                refused("status 401: error 20003"), send("phone: {to: ['+15551234567']}", ONE));
+        assertEquals(refused("status 401: error 20003"), send("phone: {to: ['+15551234567']}", ONE));
     }
 
     @Test
     void aRateLimitOrAnOutageIsTriedAgain() {
-        String all =
-                """
+        String all = """
                 phone: {to: ['+15551234567']}
                 webhook_configs: [{url: 'URL/hook'}]
                 slack_configs: [{api_url: 'URL/services/T/B/key'}]
@@ -133,18 +117,17 @@ class ServicesTest {
 
     @Test
     void theWebApiOfSlackRefusesWithStatus200() {
-        String slack =
-                "slack_configs: [{api_url: 'URL/api/chat.postMessage', channel: '#ops',"
-                        + " title: '{{ .CommonAnnotations.summary }}',"
-                        + " http_config: {authorization: {credentials: xoxb-%d}}}]";
+        String slack = "slack_configs: [{api_url: 'URL/api/chat.postMessage', channel: '#ops',"
+                + " title: '{{ .CommonAnnotations.summary }}',"
+                + " http_config: {authorization: {credentials: xoxb-%d}}}]";
 
         assertEquals(refused("invalid_auth"), send(slack.formatted(2), ONE));
-        assertEquals(
-                List.of(DELIVERED),
-                send(slack.formatted(1), Groups.of(1, "x".repeat(2_000), true)));
+        assertEquals(List.of(DELIVERED), send(slack.formatted(1), Groups.of(1, "x".repeat(2_000), true)));
         JsonNode attachment = first("/api/chat.postMessage").at("/attachments/0");
         assertEquals("x".repeat(1_023) + "…", attachment.path("title").asText());
-        assertEquals("http://node.example/console/alerts", attachment.path("title_link").asText());
+        assertEquals(
+                "http://node.example/console/alerts",
+                attachment.path("title_link").asText());
     }
 
     @Test
@@ -153,11 +136,9 @@ class ServicesTest {
         send("phone: {to: ['+15551234567', '15557654321']}", Groups.of(1, summary, true));
 
         String said = " Alert. a</Say><Dial>+1 &   ü.";
+        assertEquals(List.of("+15551234567" + said, "+15557654321" + said), services.taken("calls"));
         assertEquals(
-                List.of("+15551234567" + said, "+15557654321" + said), services.taken("calls"));
-        assertEquals(
-                List.of(DELIVERED),
-                send("phone: {to: ['+15551234567']}", Groups.of(2_000, "&".repeat(999), true)));
+                List.of(DELIVERED), send("phone: {to: ['+15551234567']}", Groups.of(2_000, "&".repeat(999), true)));
     }
 
     @Test
@@ -165,9 +146,7 @@ class ServicesTest {
         String hook = "webhook_configs: [{url: 'URL/hook/locked', http_config: {%s}}]";
 
         assertEquals(refused("status 401"), send(hook.formatted(""), ONE));
-        assertEquals(
-                List.of(DELIVERED),
-                send(hook.formatted("basic_auth: {username: a, password: b}"), ONE));
+        assertEquals(List.of(DELIVERED), send(hook.formatted("basic_auth: {username: a, password: b}"), ONE));
         assertEquals(
                 List.of(Sent.failed("only tenant 0 may name files of the host")),
                 send("webhook_configs: [{url_file: /nowhere/url}]", ONE));
@@ -190,14 +169,12 @@ class ServicesTest {
 
             List<String> heard = new ArrayList<>();
             services.taken("/hook")
-                    .forEach(
-                            body ->
-                                    heard.addAll(
-                                            Json.tree(body)
-                                                    .path("alerts")
-                                                    .findValuesAsText("summary")));
+                    .forEach(body -> heard.addAll(Json.tree(body).path("alerts").findValuesAsText("summary")));
             assertEquals(
-                    alerts.stream().map(one -> one.annotations().get("summary")).sorted().toList(),
+                    alerts.stream()
+                            .map(one -> one.annotations().get("summary"))
+                            .sorted()
+                            .toList(),
                     heard.stream().sorted().toList(),
                     "seed " + seed);
             assertEquals(isFormat3, services.taken("/hook").size() == 1, "seed " + seed);

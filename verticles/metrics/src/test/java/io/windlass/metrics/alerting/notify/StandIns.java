@@ -42,9 +42,7 @@ final class StandIns implements AutoCloseable {
 
     StandIns() {
         try {
-            server =
-                    HttpServer.create(
-                            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException trouble) {
             throw new UncheckedIOException(trouble);
         }
@@ -82,15 +80,14 @@ final class StandIns implements AutoCloseable {
         if (!exchange.getRequestMethod().equals("POST") || !type.startsWith("application/json")) {
             return new Answer(400, "invalid_payload");
         }
-        Answer answer =
-                switch (path) {
-                    case "/services/T/B/key", "/services/T/B/other" -> slack(Json.tree(body));
-                    case "/api/chat.postMessage" -> slackApi(login, Json.tree(body));
-                    case "/v2/enqueue", "/eu/v2/enqueue" -> pagerDuty(body);
-                    case "/hook", "/hook/few" -> new Answer(200, "ok");
-                    case "/hook/locked" -> new Answer(login.equals("Basic YTpi") ? 200 : 401, "ok");
-                    default -> new Answer(404, "no_service");
-                };
+        Answer answer = switch (path) {
+            case "/services/T/B/key", "/services/T/B/other" -> slack(Json.tree(body));
+            case "/api/chat.postMessage" -> slackApi(login, Json.tree(body));
+            case "/v2/enqueue", "/eu/v2/enqueue" -> pagerDuty(body);
+            case "/hook", "/hook/few" -> new Answer(200, "ok");
+            case "/hook/locked" -> new Answer(login.equals("Basic YTpi") ? 200 : 401, "ok");
+            default -> new Answer(404, "no_service");
+        };
         if (answer.status() < 300 && !answer.body().contains("false")) {
             taken(path).add(body);
         }
@@ -123,29 +120,24 @@ final class StandIns implements AutoCloseable {
         String action = event.path("event_action").asText();
         String key = event.path("dedup_key").asText();
         String summary = event.at("/payload/summary").asText();
-        Map<String, Boolean> rules =
-                Map.of(
-                        "size",
-                        body.getBytes(StandardCharsets.UTF_8).length <= 512_000,
-                        "routing_key",
-                        event.path("routing_key").asText().length() == 32,
-                        "event_action",
-                        action.matches("trigger|acknowledge|resolve"),
-                        "dedup_key",
-                        key.length() <= 255 && (action.equals("trigger") || !key.isEmpty()),
-                        "summary",
-                        !summary.isEmpty() && summary.codePoints().count() <= 1_024,
-                        "source",
-                        !event.at("/payload/source").asText().isEmpty(),
-                        "severity",
-                        event.at("/payload/severity")
-                                .asText()
-                                .matches("critical|error|warning|info"));
+        Map<String, Boolean> rules = Map.of(
+                "size",
+                body.getBytes(StandardCharsets.UTF_8).length <= 512_000,
+                "routing_key",
+                event.path("routing_key").asText().length() == 32,
+                "event_action",
+                action.matches("trigger|acknowledge|resolve"),
+                "dedup_key",
+                key.length() <= 255 && (action.equals("trigger") || !key.isEmpty()),
+                "summary",
+                !summary.isEmpty() && summary.codePoints().count() <= 1_024,
+                "source",
+                !event.at("/payload/source").asText().isEmpty(),
+                "severity",
+                event.at("/payload/severity").asText().matches("critical|error|warning|info"));
         for (Map.Entry<String, Boolean> rule : rules.entrySet()) {
             if (!rule.getValue()) {
-                return new Answer(
-                        400,
-                        "{'status':'invalid event','errors':['" + rule.getKey() + " is invalid']}");
+                return new Answer(400, "{'status':'invalid event','errors':['" + rule.getKey() + " is invalid']}");
             }
         }
         if (action.equals("trigger")) {
@@ -178,20 +170,18 @@ final class StandIns implements AutoCloseable {
         }
         try {
             var source = new org.xml.sax.InputSource(new StringReader(twiml));
-            var root =
-                    DocumentBuilderFactory.newInstance()
-                            .newDocumentBuilder()
-                            .parse(source)
-                            .getDocumentElement();
+            var root = DocumentBuilderFactory.newInstance()
+                    .newDocumentBuilder()
+                    .parse(source)
+                    .getDocumentElement();
             if (!root.getTagName().equals("Response")
                     || root.getElementsByTagName("*").getLength() != 1) {
                 return new Answer(400, "{'code':12200}");
             }
             taken("calls")
-                    .add(
-                            form.get("To")
-                                    + " "
-                                    + root.getElementsByTagName("Say").item(0).getTextContent());
+                    .add(form.get("To")
+                            + " "
+                            + root.getElementsByTagName("Say").item(0).getTextContent());
             return new Answer(201, "{'status':'queued'}");
         } catch (Exception malformed) {
             return new Answer(400, "{'code':12100}");

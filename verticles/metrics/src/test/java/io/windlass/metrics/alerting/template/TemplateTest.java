@@ -23,8 +23,7 @@ class TemplateTest {
     private static String expand(String text) {
         Map<String, String> labels = Map.of("instance", "db1:9100", "job", "node");
         Series one = new Series(Labels.of("host", "x"), new long[] {1}, new double[] {7});
-        return Template.expand(
-                text, new TemplateScope(labels, 1234.5, 1_800_000_000_000L, query -> List.of(one)));
+        return Template.expand(text, new TemplateScope(labels, 1234.5, 1_800_000_000_000L, query -> List.of(one)));
     }
 
     @ParameterizedTest
@@ -71,14 +70,13 @@ class TemplateTest {
 
     @Test
     void unknownNamesAreRefusedBeforeARuleFires() {
-        for (String text :
-                List.of(
-                        "{{ if false }}{{ reverse 1 }}{{ end }}",
-                        "{{ $label.job }}",
-                        "{{ $x = 1 }}",
-                        "{{ if 1 }}{{ $x := 1 }}{{ end }}{{ $x }}",
-                        "{{ define `a` }}{{ $value }}{{ end }}",
-                        "{{ break }}")) {
+        for (String text : List.of(
+                "{{ if false }}{{ reverse 1 }}{{ end }}",
+                "{{ $label.job }}",
+                "{{ $x = 1 }}",
+                "{{ if 1 }}{{ $x := 1 }}{{ end }}{{ $x }}",
+                "{{ define `a` }}{{ $value }}{{ end }}",
+                "{{ break }}")) {
             assertThrows(TemplateException.class, () -> Template.check(text), text);
         }
     }
@@ -100,8 +98,7 @@ class TemplateTest {
 
     @Test
     void malformedTemplatesAreRefused() {
-        for (String text :
-                List.of("{{ if $x }}", "{{ ", "{{ end }}", "{{ ( }}", "{{ | }}", "{{ }}")) {
+        for (String text : List.of("{{ if $x }}", "{{ ", "{{ end }}", "{{ ( }}", "{{ | }}", "{{ }}")) {
             assertThrows(TemplateException.class, () -> Template.check(text), text);
         }
     }

@@ -47,7 +47,8 @@ class PushgatewayTest {
     private final AtomicLong clock = new AtomicLong(1_700_000_000_000L);
     private final Vertx vertx = Vertx.vertx();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private SampleStores stores;
     private Pushgateway gateway;
@@ -56,11 +57,7 @@ class PushgatewayTest {
     void open() {
         stores = new SampleStores(directory, 10_000, clock::get);
         MetricMetadata metadata = new MetricMetadata(SampleRoom.unlimited().metadata());
-        gateway =
-                new Pushgateway(
-                        new FakeNode().entries(vertx),
-                        new RemoteWrite(stores, metadata),
-                        clock::get);
+        gateway = new Pushgateway(new FakeNode().entries(vertx), new RemoteWrite(stores, metadata), clock::get);
     }
 
     @AfterEach
@@ -69,17 +66,14 @@ class PushgatewayTest {
         vertx.close().await();
     }
 
-    private void push(int tenant, GroupingKey key, boolean isWhole, String text)
-            throws IOException {
+    private void push(int tenant, GroupingKey key, boolean isWhole, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         assertEquals(Optional.empty(), gateway.push(tenant, key, body, "", isWhole));
     }
 
     /** The series that have not ended, without the two times of each group. */
     private String visible(int tenant) throws IOException {
-        return new StoredValues(stores, tenant)
-                .newest()
-                .replaceAll("(?m)^(push_.*|.* stale)\n", "");
+        return new StoredValues(stores, tenant).newest().replaceAll("(?m)^(push_.*|.* stale)\n", "");
     }
 
     @Test
@@ -87,16 +81,13 @@ class PushgatewayTest {
         GroupingKey key = GroupingKey.parse("job@base64/YS9i/none@base64/=/host/ü/");
         push(0, key, true, "size{job=\"x\",none=\"y\",disk=\"c\"} NaN\npush_time_seconds 1\n");
 
-        assertEquals(
-                """
+        assertEquals("""
                 push_failure_time_seconds{host="ü", job="a/b"} 0
                 push_time_seconds{host="ü", job="a/b"} 1700000000
                 size{disk="c", host="ü", job="a/b"} NaN
-                """,
-                new StoredValues(stores, 0).newest());
+                """, new StoredValues(stores, 0).newest());
         assertEquals(key, GroupingKey.parse(key.path().substring("/metrics/".length())));
-        for (String path :
-                List.of("job/a/b", "job@base64/=", "job/a/job/b", "job/a/__x/b", "job@base64/*")) {
+        for (String path : List.of("job/a/b", "job@base64/=", "job/a/job/b", "job/a/__x/b", "job@base64/*")) {
             assertThrows(WireException.class, () -> GroupingKey.parse(path), path);
         }
     }
@@ -106,9 +97,7 @@ class PushgatewayTest {
         push(0, BACKUP, true, "# TYPE t histogram\nt_bucket{le=\"0.5\"} 1\nt_sum 1\nu_sum 2\n");
         push(0, BACKUP, false, "# TYPE t histogram\nt_count 5\n# TYPE u_sum gauge\nu 1\n");
 
-        assertEquals(
-                "t_count{job=\"backup\"} 5\nu_sum{job=\"backup\"} 2\nu{job=\"backup\"} 1\n",
-                visible(0));
+        assertEquals("t_count{job=\"backup\"} 5\nu_sum{job=\"backup\"} 2\nu{job=\"backup\"} 1\n", visible(0));
     }
 
     @Test
@@ -155,19 +144,20 @@ class PushgatewayTest {
     private static MetricSnapshots oneOfEachType() {
         var runs = CounterSnapshot.CounterDataPointSnapshot.builder().labels(Labels.of("a", "b"));
         var size = GaugeSnapshot.GaugeDataPointSnapshot.builder().value(-2.5);
-        var buckets =
-                ClassicHistogramBuckets.of(
-                        List.of(0.5, 2.0, Double.POSITIVE_INFINITY), List.of(0, 1, 4));
-        var time =
-                HistogramSnapshot.HistogramDataPointSnapshot.builder()
-                        .classicHistogramBuckets(buckets);
-        var wait =
-                SummarySnapshot.SummaryDataPointSnapshot.builder()
-                        .quantiles(Quantiles.builder().quantile(0.5, 3).quantile(1, 4).build());
+        var buckets = ClassicHistogramBuckets.of(List.of(0.5, 2.0, Double.POSITIVE_INFINITY), List.of(0, 1, 4));
+        var time = HistogramSnapshot.HistogramDataPointSnapshot.builder().classicHistogramBuckets(buckets);
+        var wait = SummarySnapshot.SummaryDataPointSnapshot.builder()
+                .quantiles(Quantiles.builder().quantile(0.5, 3).quantile(1, 4).build());
         return MetricSnapshots.of(
-                CounterSnapshot.builder().name("runs").dataPoint(runs.value(1).build()).build(),
+                CounterSnapshot.builder()
+                        .name("runs")
+                        .dataPoint(runs.value(1).build())
+                        .build(),
                 GaugeSnapshot.builder().name("size").dataPoint(size.build()).build(),
-                HistogramSnapshot.builder().name("t").dataPoint(time.sum(20).build()).build(),
+                HistogramSnapshot.builder()
+                        .name("t")
+                        .dataPoint(time.sum(20).build())
+                        .build(),
                 SummarySnapshot.builder()
                         .name("s")
                         .dataPoint(wait.count(2).sum(7).build())
@@ -178,9 +168,7 @@ class PushgatewayTest {
     void theProtobufOfAClientGivesTheSeriesOfItsText() throws IOException {
         ExpositionFormats formats = ExpositionFormats.init();
         List<ExpositionFormatWriter> writers =
-                List.of(
-                        formats.getPrometheusTextFormatWriter(),
-                        formats.getPrometheusProtobufWriter());
+                List.of(formats.getPrometheusTextFormatWriter(), formats.getPrometheusProtobufWriter());
         for (int tenant = 0; tenant < 2; tenant++) {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             writers.get(tenant).write(out, oneOfEachType());
@@ -216,9 +204,7 @@ class PushgatewayTest {
                 gateway.refresh();
             }
             List<String> lines = new ArrayList<>();
-            model.forEach(
-                    (name, all) ->
-                            all.forEach((of, n) -> lines.add(of + "{job=\"" + name + "\"} " + n)));
+            model.forEach((name, all) -> all.forEach((of, n) -> lines.add(of + "{job=\"" + name + "\"} " + n)));
             assertEquals(lines.stream().sorted().toList(), visible(0).lines().toList());
             assertEquals(List.copyOf(model.keySet()), listedJobs());
         }

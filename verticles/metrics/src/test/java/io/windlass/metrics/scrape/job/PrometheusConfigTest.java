@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class PrometheusConfigTest {
     private static PrometheusConfig read(String yaml) {
-        return PrometheusConfig.read(
-                ScrapeJob.sent(yaml.getBytes(StandardCharsets.UTF_8)), Matchers.limit());
+        return PrometheusConfig.read(ScrapeJob.sent(yaml.getBytes(StandardCharsets.UTF_8)), Matchers.limit());
     }
 
     private static List<String> paths(List<String> notes) {
@@ -27,8 +26,7 @@ class PrometheusConfigTest {
 
     @Test
     void jobsInheritFromGlobal() {
-        String file =
-                """
+        String file = """
                 global:
                   scrape_interval: 30s
                   scrape_timeout: 20s
@@ -45,17 +43,16 @@ class PrometheusConfigTest {
         assertEquals("20s", jobs.get(0).rules().usual().get(TargetRules.TIMEOUT));
         assertEquals("5s", jobs.get(1).rules().usual().get(TargetRules.TIMEOUT));
         assertEquals(7, jobs.get(0).rules().options().limits().samples());
-        assertEquals(new Limits(1_536, 9, 0, 0, 0, 0, 0), jobs.get(1).rules().options().limits());
         assertEquals(
-                new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000)), Globals.ofFile(file));
+                new Limits(1_536, 9, 0, 0, 0, 0, 0),
+                jobs.get(1).rules().options().limits());
+        assertEquals(new Globals(Map.of("site", "1.10"), OptionalLong.of(60_000)), Globals.ofFile(file));
         assertEquals(List.of(), read(file).file().warnings());
     }
 
     @Test
     void allThatIsLeftOutIsNamedAndNoSecretIsShown() {
-        PrometheusConfig config =
-                read(
-                        """
+        PrometheusConfig config = read("""
                         global: {query_log_file: /q, scrape_intervall: 1s}
                         rule_files: [a.yml]
                         alerting: {alertmanagers: [{sigv4: {secret_key: hush}}]}
@@ -95,8 +92,7 @@ class PrometheusConfigTest {
 
     @Test
     void aNameOrAMemberThatComesTwiceIsRefused() {
-        assertThrows(
-                QueryException.class, () -> read("scrape_configs: [{job_name: a}, {job_name: a}]"));
+        assertThrows(QueryException.class, () -> read("scrape_configs: [{job_name: a}, {job_name: a}]"));
         assertThrows(QueryException.class, () -> read("scrape_configs: []\nscrape_configs: []"));
     }
 }

@@ -38,8 +38,7 @@ class ScrapeJobTest {
 
     @Test
     void aRefusalBeginsWithThePathOfItsMember() {
-        String cases =
-                """
+        String cases = """
                 relabel_configs[0].action | relabel_configs: [{action: rename}]
                 relabel_configs[0].regex | relabel_configs: [{action: keep, regex: '('}]
                 relabel_configs[0].target_label | relabel_configs: [{source_labels: [a]}]
@@ -81,21 +80,19 @@ class ScrapeJobTest {
         Target target = Jobs.target(job + ", labels: {__param_c: d e}}");
 
         assertEquals("http://a:1/m?a=b&c=d+e", target.address());
-        assertEquals(
-                List.of(1_000L, 10_000L), List.of(target.intervalMillis(), target.timeoutMillis()));
+        assertEquals(List.of(1_000L, 10_000L), List.of(target.intervalMillis(), target.timeoutMillis()));
         assertTrue(Jobs.job(job + "}").isShort());
         assertFalse(Jobs.job(job + ", honor_labels: true}").isShort());
     }
 
     @Test
     void discoveryFilesMayBeYamlAndShapeTheUrl() {
-        String file =
-                """
+        String file = """
                 - targets: [a:1]
                   labels: {__metrics_path__: /probe, __param_target: b c, __meta_rack: r1}
                 """;
-        TargetGroup group =
-                TargetGroup.list(file.getBytes(StandardCharsets.UTF_8), "__meta", "f").get(0);
+        TargetGroup group = TargetGroup.list(file.getBytes(StandardCharsets.UTF_8), "__meta", "f")
+                .get(0);
         TargetRules rules = Jobs.job("{\"file\":\"f\"}").rules();
 
         Target target = rules.target(0, rules.discovered("a:1", group)).orElseThrow();
@@ -106,9 +103,7 @@ class ScrapeJobTest {
 
     @Test
     void aTargetGetsNoDefaultPortAndItsLabelsReplaceTheFirstValueOfAParameter() {
-        Target target =
-                Jobs.target(
-                        """
+        Target target = Jobs.target("""
                         - scheme: https
                           scrape_interval: 5s
                           metrics_path: /a b?
@@ -116,9 +111,7 @@ class ScrapeJobTest {
                           static_configs: [{targets: [host], labels: {__param_module: z}}]
                         """);
 
-        assertEquals(
-                "https://host/a%20b%3F?match%5B%5D=%7Bjob%3D%22a%22%7D&module=z&module=y",
-                target.address());
+        assertEquals("https://host/a%20b%3F?match%5B%5D=%7Bjob%3D%22a%22%7D&module=z&module=y", target.address());
         assertEquals("host", target.labels().get("instance"));
         assertEquals(5_000, target.timeoutMillis());
     }
@@ -134,15 +127,13 @@ class ScrapeJobTest {
         ScrapeOptions legacy =
                 Jobs.target(STATIC + "metric_name_validation_scheme: legacy").options();
         assertTrue(legacy.headers().get("Accept").contains("escaping=underscores"));
-        assertThrows(
-                QueryException.class, () -> legacy.stored(Map.of("__name__", "a.b"), Labels.EMPTY));
+        assertThrows(QueryException.class, () -> legacy.stored(Map.of("__name__", "a.b"), Labels.EMPTY));
     }
 
     @Test
     void relabelingThatDoublesItsTextEndsQuickly() {
         String doubling = "- {source_labels: [job, job], target_label: job}\n".repeat(60);
 
-        assertTrue(
-                refusal(STATIC + "relabel_configs:\n" + doubling).startsWith("static_configs: "));
+        assertTrue(refusal(STATIC + "relabel_configs:\n" + doubling).startsWith("static_configs: "));
     }
 }
