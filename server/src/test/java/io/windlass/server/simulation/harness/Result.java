@@ -24,6 +24,11 @@ public record Result(long seed, long hash, long nanos, long events, int boots, O
     public record Circumstances(Record drawn, List<String> faults, Trace trace) {
         /** The full report of a failure. */
         public String report(String run, Throwable problem) {
+            return report(run, "scripts/simulate --seeds 1 " + run, problem);
+        }
+
+        /** The full report of a failure that {@code command} repeats. */
+        public String report(String run, String command, Throwable problem) {
             StringBuilder text = new StringBuilder();
             text.append(run.substring(2)).append(": ").append(problem).append('\n');
             Throwable origin = problem.getCause() == null ? problem : problem.getCause();
@@ -35,7 +40,7 @@ public record Result(long seed, long hash, long nanos, long events, int boots, O
             text.append("drawn: ").append(drawn).append('\n');
             text.append("faults: ").append(faults).append('\n');
             trace.lines().forEach(line -> text.append("  ").append(line).append('\n'));
-            text.append("run it again with: scripts/simulate --seeds 1 ").append(run);
+            text.append("run it again with: ").append(command);
             return text.toString();
         }
     }

@@ -59,7 +59,12 @@ public final class BookingNode implements Stage {
             scenario.run();
             return Optional.empty();
         } catch (RuntimeException | Error e) {
-            return Optional.of(new Result.Circumstances(drawn, faults.happened(), trace).report("--seed " + seed, e));
+            return Optional.of(new Result.Circumstances(drawn, faults.happened(), trace)
+                    .report(
+                            "--seed " + seed,
+                            "mvn -Pfast test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=BookingMutantsTest -Dseed="
+                                    + seed,
+                            e));
         }
     }
 

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,7 +85,13 @@ class QueueMutantsTest {
         assertEquals(Optional.empty(), QueueSimulation.run(seed));
     }
 
+    @Test
+    void aKeptFileThatIsLostCountsAsDamage() {
+        assertEquals(Optional.empty(), QueueSimulation.run(20));
+    }
+
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
                 .map(planted ->

@@ -102,8 +102,12 @@ final class QueueSimulation {
             run.live();
             return Optional.empty();
         } catch (RuntimeException | Error e) {
-            return Optional.of(
-                    new Result.Circumstances(run.drawn, run.faults.happened(), run.trace).report("--seed " + seed, e));
+            return Optional.of(new Result.Circumstances(run.drawn, run.faults.happened(), run.trace)
+                    .report(
+                            "--seed " + seed,
+                            "mvn -Pfast test -Dsurefire.failIfNoSpecifiedTests=false -Dtest=QueueMutantsTest -Dseed="
+                                    + seed,
+                            e));
         }
     }
 

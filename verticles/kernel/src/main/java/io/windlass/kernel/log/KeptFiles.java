@@ -185,6 +185,10 @@ public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files
             try {
                 return disk.reader(log.directory() + path.substring(path.lastIndexOf('/')));
             } catch (IOException moved) {
+                int slash = path.lastIndexOf('/');
+                if (!disk.list(path.substring(0, slash)).contains(path.substring(slash + 1))) {
+                    throw new DamagedLogException(path, 0, "the file is missing");
+                }
                 return disk.reader(path);
             }
         }
