@@ -42,9 +42,10 @@
     <second.jdk.its>RestartIT,WalletIT,BinaryIT,MetricsIT</second.jdk.its>
 
     <!-- Which tests run and for how long at most; scripts/test replaces these values. -->
-    <unit.excludedTags>long</unit.excludedTags>
+    <unit.tags/>
+    <unit.excludedTags>release</unit.excludedTags>
     <it.tags/>
-    <it.excludedTags>long</it.excludedTags>
+    <it.excludedTags>release</it.excludedTags>
     <!-- With three on two processors, two clusters can keep a third node from starting. -->
     <it.forks>2</it.forks>
     <!-- Whether tests with @Execution(CONCURRENT) run side by side within a class. -->
@@ -101,6 +102,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prowide.version>SRU2025-10.3.14</prowide.version>
     <re2j.version>1.8</re2j.version>
+    <s3proxy.version>2.6.0</s3proxy.version>
     <slf4j.version>2.0.17</slf4j.version>
     <swagger-ui.version>5.34.1</swagger-ui.version>
     <typescript.version>5.9.3</typescript.version>
@@ -524,6 +526,7 @@
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
             </includes>
+            <groups>${unit.tags}</groups>
             <excludedGroups>${unit.excludedTags}</excludedGroups>
             <argLine>-ea ${unit.jvm} "@${conf}/${jvm.options}"</argLine>
             <properties>

@@ -23,15 +23,33 @@ help_if_asked() {
     exit 0
 }
 
-# need COMMAND PACKAGE: installs the Debian package unless the command is there.
+# need COMMAND PACKAGE...: installs, all at once, the Debian package of each command that is missing.
 need() {
-    command -v "$1" > /dev/null && return
-    say "$1 is missing, installing the package $2"
-    local sudo=
-    [[ $EUID -eq 0 ]] || sudo=sudo
-    { ${packages_listed:-false} || $sudo apt-get update -q && $sudo apt-get install -qy "$2"; } >&2 \
-        || die "cannot install $2: please install $1 and start again"
-    packages_listed=true
+    local missing=() sudo=()
+    while [[ $# -gt 0 ]]; do
+        command -v "$1" > /dev/null || missing+=("$2")
+        shift 2
+    done
+    [[ ${#missing[@]} -gt 0 ]] || return 0
+    command -v apt-get > /dev/null \
+        || die "please install these programs, named as Debian's packages, and start again: ${missing[*]}"
+    if [[ $EUID -ne 0 ]]; then
+        sudo=(sudo -n)
+        sudo -n true 2> /dev/null || die "packages are missing. Run this as root, and start again:
+    apt-get update && apt-get install --no-install-recommends ${missing[*]}
+scripts/install-packages takes the same names, and neither starts nor enables a service."
+    fi
+    say "installing from Debian, without starting or enabling a service: ${missing[*]}"
+    "${sudo[@]}" "$root/scripts/install-packages" "${missing[@]}" >&2 \
+        || die "cannot install ${missing[*]}: please install them and start again"
+}
+
+# need_jdk COMMAND PACKAGE...: as need, and a JDK of 17 or newer.
+need_jdk() {
+    # No command has the empty name.
+    [[ -n $(jdk_between 17 99) || -n ${JDK_MAJOR:-} ]] || set -- "" default-jdk-headless "$@"
+    need "$@"
+    [[ -n $(jdk_between 17 99) ]] || die "no JDK ${JDK_MAJOR:-of 17 or newer} found: please install one"
 }
 
 # java_major HOME: the major version of the JDK there, nothing if there is no JDK.
@@ -67,7 +85,10 @@ options_file() {
 # prepare: sets home to the JDK that runs the program, and builds the program if needed.
 prepare() {
     home=$(jdk_between 17 99)
-    [[ -n $home ]] || die "no JDK ${JDK_MAJOR:-of 17 or newer} found: please install one"
+    if [[ -z $home ]]; then
+        need_jdk mvn maven flock util-linux
+        home=$(jdk_between 17 99)
+    fi
     if [[ -n ${JAVA_HOME:-} && $home != "$JAVA_HOME" && -z ${JDK_MAJOR:-} ]]; then
         say "JAVA_HOME=$JAVA_HOME is no JDK of 17 or newer: using $home"
     fi
@@ -108,7 +129,7 @@ build() (
         exit
     fi
     need mvn maven
-    say "building"
+    say "building, with libraries from Maven Central"
     commit > "$out/started"
     JAVA_HOME=$1 mvn -f "$root/pom.xml" -B -ntp -q -Pfast -Dtarget.name="$target" -Dbuild.commit="$(commit)" \
         package -DskipTests dependency:build-classpath \

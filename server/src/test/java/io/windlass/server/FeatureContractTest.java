@@ -171,7 +171,7 @@ class FeatureContractTest {
     }
 
     /** A run does not check a message that it never meets. */
-    @Tag("long")
+    @Tag("release")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfEvent() {
         return forEach(COVERED, feature -> {
@@ -193,7 +193,7 @@ class FeatureContractTest {
     }
 
     /** Among all endpoints of the wallet, a capture seldom finds its hold. */
-    @Tag("long")
+    @Tag("release")
     @Test
     void runsOfTheEndpointsOfHoldsMeetACapture() {
         String paths = "/v1/accounts/\\{account_id}|/v1/holds|/v1/holds/.*/capture";
@@ -203,7 +203,7 @@ class FeatureContractTest {
     }
 
     /** Documentation of what never happens is wrong. */
-    @Tag("long")
+    @Tag("release")
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(COVERED, feature -> {
@@ -225,7 +225,7 @@ class FeatureContractTest {
     }
 
     /** The case that packed kinds are made for is the hardest one to come upon by chance. */
-    @Tag("long")
+    @Tag("release")
     @TestFactory
     Stream<DynamicTest> runsMeetTheUsualPackedCommandAndItsRepetition() {
         return forEach(feature -> assertEquals(Set.of(), FeatureContract.packedNotMet(feature, RUNS, STEPS)));

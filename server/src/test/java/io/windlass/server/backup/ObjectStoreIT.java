@@ -15,7 +15,7 @@ import io.windlass.server.cli.VerbRun;
 import io.windlass.server.config.PartitionFiles;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Got;
-import io.windlass.server.it.harness.Weed;
+import io.windlass.server.it.harness.S3Server;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups and the archive in a real S3 service, also while that does not answer. */
+@Tag("s3")
 class ObjectStoreIT {
     private static final int TRANSFERS = 14_000;
     private static final int DESCRIPTION = 200;
@@ -41,25 +42,25 @@ class ObjectStoreIT {
     @TempDir
     private static Path place;
 
-    private static Weed weed;
+    private static S3Server s3;
 
     @BeforeAll
     static void start() throws IOException {
-        weed = new Weed(place.resolve("weed"));
+        s3 = new S3Server(place.resolve("s3"));
     }
 
     @AfterAll
     static void stop() {
-        weed.close();
+        s3.close();
     }
 
     @Test
     void refusalsOfTheStoreAreNamed() throws IOException {
         verb("backup", "--list", "s3://nowhere").refused(1, "NoSuchBucket (create the bucket)");
-        verb("backup", "--list", Weed.BUCKET, "--set", "s3.key=test-key", "--set", "s3.secret=wrong")
+        verb("backup", "--list", S3Server.BUCKET, "--set", "s3.key=test-key", "--set", "s3.secret=wrong")
                 .refused(1, "SignatureDoesNotMatch (check s3.key");
-        verb("backup", "--verify", Weed.BUCKET + "/empty").refused(3, "has no complete backup");
-        ObjectStore odd = weed.store("Zürich 1+1%");
+        verb("backup", "--verify", S3Server.BUCKET + "/empty").refused(3, "has no complete backup");
+        ObjectStore odd = s3.store("Zürich 1+1%");
         odd.put("a/b", new byte[] {7});
         assertEquals(
                 List.of("a/b"),
@@ -84,7 +85,7 @@ class ObjectStoreIT {
             Await.until(() -> Files.exists(data.resolve(FIRST + ".stored")) && !Files.exists(data.resolve(FIRST)));
             node.client().get(OLD).expect(200).has("/rows/4/position", old);
         }
-        weed.freeze(true);
+        s3.freeze(true);
         try (LocalNode node = new LocalNode(data, settings())) {
             Books books = new Books(node.client());
             CompletableFuture<Got> waiting = books.http().startGet(OLD, "Accept", "application/json");
@@ -97,17 +98,17 @@ class ObjectStoreIT {
                     .isReplay());
             assertFalse(waiting.isDone(), "the transfers have waited for the old read");
             assertTrue(waiting.get().expect(503).at("/detail").contains("has not answered"), waiting.get()::body);
-            weed.freeze(false);
+            s3.freeze(false);
             Await.until(() -> books.http().get(OLD).status() == 200);
             books.pay(0, 10, DESCRIPTION);
             assertEquals(TRANSFERS + 10, books.settled());
             verb("replay", "--data", data.toString()).done();
             backUpTwice(data, books);
         } finally {
-            weed.freeze(false);
+            s3.freeze(false);
         }
         Path restored = place.resolve("restored");
-        verb("restore", "--from", Weed.BUCKET + "/backups", "--data", restored.toString())
+        verb("restore", "--from", S3Server.BUCKET + "/backups", "--data", restored.toString())
                 .done();
         try (LocalNode node = new LocalNode(restored, List.of("systems=wallet"))) {
             node.client().get(OLD).expect(200).has("/rows/4/position", old);
@@ -118,11 +119,11 @@ class ObjectStoreIT {
     /** The second backup succeeds without the archive, so it has not read it. */
     private static void backUpTwice(Path data, Books books) throws IOException {
         String[] backup = {
-            "backup", "--data", data.toString(), "--to", Weed.BUCKET + "/backups", "--keep", "1", "--json"
+            "backup", "--data", data.toString(), "--to", S3Server.BUCKET + "/backups", "--keep", "1", "--json"
         };
         JsonObject first = verb(backup).done().json();
         books.pay(TRANSFERS + 10, TRANSFERS + 20, DESCRIPTION);
-        ObjectStore archive = weed.store("archive");
+        ObjectStore archive = s3.store("archive");
         for (ObjectStore.Listed object : archive.list("node-1/" + FIRST)) {
             archive.delete(object.key());
         }
@@ -131,14 +132,14 @@ class ObjectStoreIT {
         JsonObject second = verb(backup).done().json();
 
         assertTrue(second.getLong("added_bytes") < first.getLong("added_bytes") / 2, second::encode);
-        JsonObject verified = verb("backup", "--verify", Weed.BUCKET + "/backups", "--json")
+        JsonObject verified = verb("backup", "--verify", S3Server.BUCKET + "/backups", "--json")
                 .done()
                 .json();
         assertEquals(second.getString("id"), verified.getString("id"));
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     void aNewReplicaGetsTheHistoryAndOneNodeMakesTheScheduledBackup() throws Exception {
         String peers = peers();
         try (LocalNode one = member(1, "a", peers);
@@ -148,7 +149,7 @@ class ObjectStoreIT {
             fill(new Books(one.client()).open(), 0, TRANSFERS);
         }
         String time;
-        String to = "backup.to=" + Weed.BUCKET + "/scheduled";
+        String to = "backup.to=" + S3Server.BUCKET + "/scheduled";
         try (LocalNode one = member(1, "a", peers, to);
                 LocalNode two = member(2, "a", peers, to)) {
             for (String name : List.of("a1", "a2")) {
@@ -160,7 +161,7 @@ class ObjectStoreIT {
                         fresh.client().get(OLD).expect(200).json().at("/rows"));
                 assertEquals(TRANSFERS, new Books(fresh.client()).settled());
                 time = two.client().get(OLD).at("/rows/4/time");
-                Repository repository = new Repository(weed.store("scheduled"));
+                Repository repository = new Repository(s3.store("scheduled"));
                 assertEquals(
                         1, Await.until(repository::ids, ids -> !ids.isEmpty()).size());
             }
@@ -168,7 +169,7 @@ class ObjectStoreIT {
         verb(
                         "restore",
                         "--from",
-                        Weed.BUCKET + "/scheduled",
+                        S3Server.BUCKET + "/scheduled",
                         "--time",
                         time,
                         "--data",
@@ -184,10 +185,10 @@ class ObjectStoreIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
     void aPlacedClusterIsBackedUpFromOneNodeAndComesBack() throws Exception {
         String[] placed = {peers(), "peers.replicas=2", "groups.money.partitions=3", "log.archive.store="};
-        String to = Weed.BUCKET + "/placed";
+        String to = S3Server.BUCKET + "/placed";
         try (LocalNode one = member(1, "p", placed);
                 LocalNode two = member(2, "p", placed);
                 LocalNode three = member(3, "p", placed)) {
@@ -225,19 +226,19 @@ class ObjectStoreIT {
     private static LocalNode member(int id, String disk, String... more) throws IOException {
         List<String> all = new ArrayList<>(settings());
         all.add("node.id=" + id);
-        all.add("log.archive.store=" + Weed.BUCKET + "/cluster");
+        all.add("log.archive.store=" + S3Server.BUCKET + "/cluster");
         all.addAll(List.of(more));
         return new LocalNode(place.resolve(disk + id), all);
     }
 
     private static List<String> settings() {
-        List<String> all = new ArrayList<>(weed.settings());
+        List<String> all = new ArrayList<>(s3.settings());
         all.addAll(List.of(
                 "node.id=1",
                 "systems=wallet",
                 "snapshot.bytes=1048576",
                 "log.archive.days=0",
-                "log.archive.store=" + Weed.BUCKET + "/archive"));
+                "log.archive.store=" + S3Server.BUCKET + "/archive"));
         return all;
     }
 
@@ -248,6 +249,6 @@ class ObjectStoreIT {
     }
 
     private static VerbRun verb(String... arguments) {
-        return VerbRun.with(weed.variables(), arguments);
+        return VerbRun.with(s3.variables(), arguments);
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server that is killed again and again while clients move money: nothing that was acknowledged
  * is lost, nothing is done twice. {@code -Dwindlass.kills=N} sets the number of kills.
  */
+@Tag("seeded")
 class KillIT {
     private static final int KILLS = Integer.getInteger("windlass.kills", 3);
     private static final int KILLS_FOR_SEGMENTS = 50;

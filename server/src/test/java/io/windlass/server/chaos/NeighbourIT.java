@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A short {@link Neighbour} on a node with small budgets. */
-@Tag("long")
+@Tag("release")
+@Tag("neighbour")
 class NeighbourIT {
     @TempDir
     private Path mount;

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Hundreds of clients hit a node that admits four commands at a time. Every request is answered, a
  * refused one was not executed and may be retried, and in the end each is executed once.
  */
-@Tag("long")
+@Tag("release")
+@Tag("neighbour")
 class OverloadIT {
     private static final int CLIENTS = 400;
     private static final int ROUNDS_MAX = 300;

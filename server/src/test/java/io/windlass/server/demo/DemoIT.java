@@ -32,7 +32,7 @@ class DemoIT {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    @Tag("long")
+    @Tag("release")
     @Test
     void aSampleRunTwiceMovesNothingTheSecondTime() throws Exception {
         Path sample = directory.resolve("sample.csv");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dwindlass.fuzz.seed=} and {@code -Dwindlass.fuzz.requests=} choose other requests.
  */
+@Tag("seeded")
 class FuzzIT {
     private static final long SEED = Long.getLong("windlass.fuzz.seed", 20_261_122L);
     private static final int REQUESTS = Integer.getInteger("windlass.fuzz.requests", 2_500);

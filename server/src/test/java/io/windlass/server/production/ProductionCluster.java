@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Three nodes as they run in production. Node n has the address 127.0.0.(n + 1) and the same ports
- * as the others. Tenant 0 operates the cluster; tenants 1 and 2 use it.
+ * as the others. Tenant 0 operates the cluster; tenants 1 and 2 use it. Each node is told that it has four
+ * processors, so that it runs several event loops.
  */
 public final class ProductionCluster implements AutoCloseable {
     /** The numbers of the nodes. */
@@ -76,6 +77,7 @@ public final class ProductionCluster implements AutoCloseable {
                         one -> keys.get(one).key("" + one, SCOPES).orElseThrow().line())
                 .collect(Collectors.joining(","));
         return Launch.on(data)
+                .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=4")
                 .with("node.id=" + node)
                 .with("peers.nodes=" + peers)
                 .with("peers.tls.certificate=" + own + ".crt")

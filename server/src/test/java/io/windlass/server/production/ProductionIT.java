@@ -97,6 +97,11 @@ class ProductionIT {
     }
 
     @Test
+    void theWalletsWebhooksArrive() throws IOException {
+        WebhookFlow.run(cluster.client(2, ProductionCluster.OPERATOR));
+    }
+
+    @Test
     void aNewClusterWritesTheNewestFormat() {
         String newest = Integer.toString(FormatFeature.NEWEST);
         for (int node : NODES) {

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Upgrades a cluster of each released version node by node, as the manual says, under traffic of
  * every system. One node goes back on the way, and old and new nodes take turns to lead.
  */
-@Tag("long")
+@Tag("release")
+@Tag("upgrades")
 class UpgradeIT {
     private static final int TENANT = 1;
 

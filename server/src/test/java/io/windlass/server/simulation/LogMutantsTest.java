@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class LogMutantsTest {
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
                 .map(planted -> planted.mutant()

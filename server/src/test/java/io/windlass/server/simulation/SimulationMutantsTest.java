@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Tests the simulation: every planted bug must be found by the check that is meant for it. */
-@Tag("long")
+@Tag("release")
+@Tag("planted-bugs")
 class SimulationMutantsTest {
     private static final int SEEDS_MAX = 1_000;
 

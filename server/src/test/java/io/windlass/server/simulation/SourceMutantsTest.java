@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ public class SourceMutantsTest {
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
                 .map(planted ->

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * clients move money: nothing that was acknowledged is lost, nothing is done twice. {@code
  * -Dwindlass.chaos.seconds=N} sets how long.
  */
+@Tag("seeded")
 class ClusterChaosIT {
     private static final int SECONDS = Integer.getInteger("windlass.chaos.seconds", 36);
     private static final Duration PERIOD = Duration.ofSeconds(4);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The only replica of each partition moves to another node. */
 class MovingReplicaIT {
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     void streamsHistoriesAndSamplesFollowTheirReplicas(@TempDir Path own) throws Exception {
         try (PlacedNodes moving = new PlacedNodes(own, 3, "peers.replicas=1", "groups.live.partitions=3")) {
             Client stays = moving.client(3);

@@ -72,7 +72,8 @@ class PlacementIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     void aClusterThatHasRunKeepsItsCopiesUntilItIsRebalanced() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, PARTITIONS)) {
             open(nodes.client(1));
@@ -105,7 +106,8 @@ class PlacementIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     void newNodesFindEachOtherAndOneThatWasRemovedWhileDownStops() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, PARTITIONS, "peers.replicas=3")) {
             open(nodes.client(1));
@@ -140,7 +142,8 @@ class PlacementIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     void aNodeIsReadyWhileMostPartitionsHaveALeader() throws IOException {
         try (PlacedNodes nodes =
                 new PlacedNodes(directory, 3, "groups.money.partitions=6", "peers.replicas=1", "systems=wallet")) {
@@ -156,7 +159,8 @@ class PlacementIT {
     }
 
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     void aRemovalNamesTheGroupsThatAreSwitchedOffAndEndsWhenTheyAreOn() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(directory, 3, "peers.replicas=3", "systems=wallet,queue")) {
             nodes.client(1).put("/v1/topics/kept", "{}").expect(201);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Friends walk through a town, each connected to one of three nodes, and one of these is killed.
  */
-@Tag("long")
+@Tag("release")
 class WalkingFriendsIT {
     private static final int USERS = 12;
     private static final int ROUNDS = 20;

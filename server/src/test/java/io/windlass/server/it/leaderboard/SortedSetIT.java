@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that know Redis find its sorted sets here, with the same answers. */
+@Tag("seeded")
 class SortedSetIT {
     private static final int RUN = 250;
     private static final int PAGE = 1_000;

@@ -23,7 +23,8 @@ class ContainerIT {
     @TempDir
     private Path directory;
 
-    @Tag("long")
+    @Tag("release")
+    @Tag("packages")
     @Test
     void aNodeWaitsUntilItsOwnNameResolves() throws IOException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");

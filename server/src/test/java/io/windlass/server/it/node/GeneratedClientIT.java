@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that OpenAPI Generator makes of {@code /openapi.json} compile and can be used. */
-@Tag("long")
+@Tag("release")
+@Tag("packages")
 class GeneratedClientIT {
     private static final Path SERVER = Project.root().resolve("server").resolve(Program.target());
     private static final String PRINTED = "25.00\ninsufficient-funds 25.00\n3000000000";

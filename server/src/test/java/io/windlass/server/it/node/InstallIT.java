@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Installs the tars, and the Debian package in a Debian of its own. {@code -Dwindlass.debian=DIR}
  * names one that debootstrap has made before.
  */
-@Tag("long")
+@Tag("release")
+@Tag("packages")
 class InstallIT {
     private static final Path CHECKS = Project.root().resolve("server/src/test/package");
 

@@ -36,7 +36,8 @@ class KafkaIT {
     private Path directory;
 
     @Test
-    @Tag("long")
+    @Tag("release")
+    @Tag("kafka")
     void everyScoreArrivesWhateverStopsMeanwhile() throws Exception {
         try (Kafka kafka = new Kafka(directory.resolve("kafka"), Launch.freePort(), Launch.freePort())) {
             Launch launch = Launch.on(directory.resolve("node")).with("kafka.servers=" + kafka.servers());

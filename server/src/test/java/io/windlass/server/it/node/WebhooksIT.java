@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.windlass.base.client.Await;
-import io.windlass.server.it.harness.Bodies;
-import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
@@ -89,25 +87,6 @@ class WebhooksIT {
             server.client().post("/v1/webhooks/w1/deliveries/1/resend", "{}").expect(200);
             assertEquals(message, next());
             assertEquals(0, heard.size());
-        }
-    }
-
-    @Test
-    void aDefaultNodeSendsTheEventsOfTheWallet() throws Exception {
-        String url = "http://127.0.0.1:" + program.getAddress().getPort() + "/hooks";
-        try (RunningServer server = Launch.on(directory).startReady()) {
-            Client http = server.client();
-            http.put("/v1/webhooks/w1", "{\"url\":\"" + url + "\",\"events\":[\"*\"]}")
-                    .expect(201);
-            http.put("/v1/accounts/bank", Bodies.account("external")).expect(201);
-            assertTrue(next().contains("account.opened"));
-            http.put("/v1/accounts/ann", Bodies.account("customer")).expect(201);
-            assertTrue(next().contains("account.opened"));
-            http.post("/v1/transfers", Bodies.transfer("bank", "ann", "25.00", "t"))
-                    .expect(200);
-            assertTrue(next().contains("transfer.succeeded"));
-            http.post("/v1/holds", Bodies.transfer("ann", "bank", "5.00", "h"));
-            assertTrue(next().contains("hold.placed"));
         }
     }
 

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka Streams, Kafka Connect and MirrorMaker 2, each unchanged in a process of its own. */
-@Tag("long")
+@Tag("release")
+@Tag("kafka")
 class KafkaProgramsIT {
     private static final Path FILES = Project.root().resolve("server/src/test/kafka");
     private static final int WORDS = 20;

@@ -63,7 +63,8 @@ class RetentionIT {
         }
     }
 
-    @Tag("long")
+    @Tag("release")
+    @Tag("moves")
     @Test
     void aNodeThatWasAwayAndANewDiskGetTheKeptMessages() throws Exception {
         try (Cluster cluster = new Cluster(directory)) {

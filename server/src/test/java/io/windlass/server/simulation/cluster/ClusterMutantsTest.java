@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,12 +36,14 @@ class ClusterMutantsTest {
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugsOfMoves() {
         return ClusterMutants.OF_MOVES.stream()
                 .map(planted -> planted.mutant().test(planted.name(), "", directory, MovingSeeds.class, SEEDS_MAX));
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()
                 .map(planted -> planted.mutant().test(planted.name(), "", directory, Seeds.class, SEEDS_MAX));

@@ -10,14 +10,14 @@ import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.Result;
 import io.windlass.server.simulation.harness.SeedRuns;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds with several nodes in every build; a failing seed is printed with its command. */
+@Tag("seeded")
 class ClusterSimulationTest {
-    /** Limits the seed multiplier: a factor of 1,000, as other tests allow, would take days. */
-    private static final long TIMES_MAX = 100;
 
     private static final long FIRST = Long.getLong("windlass.first", 1L);
 
@@ -43,17 +43,17 @@ class ClusterSimulationTest {
 
     @Test
     void everyInvariantHoldsWithThreeNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 3), FIRST, SeedCount.of(200, TIMES_MAX)).run());
+        assertTrue(new SeedRuns(seed -> run(seed, 3), FIRST, SeedCount.of(200)).run());
     }
 
     @Test
     void everyInvariantHoldsWithFiveNodes() throws InterruptedException {
-        assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, SeedCount.of(20, TIMES_MAX)).run());
+        assertTrue(new SeedRuns(seed -> run(seed, 5), FIRST, SeedCount.of(20)).run());
     }
 
     @Test
     void everyInvariantHoldsWhileReplicasMove() throws InterruptedException {
-        assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30, TIMES_MAX)).run());
+        assertTrue(new SeedRuns(PlacedSimulation::run, FIRST, SeedCount.of(30)).run());
     }
 
     @ParameterizedTest

@@ -33,7 +33,7 @@ public record SourceMutant(String source, String before, String after, long like
     /** A search that needs more seeds than this suggests {@link #tryingFirst}. */
     private static final int FEW_SEEDS = 5;
 
-    /** Whether tests search for the mutants, as {@code scripts/test --long} does. */
+    /** Whether tests search for the mutants, as {@code scripts/test --release} does. */
     private static final boolean IS_SEARCHING = Boolean.getBoolean("windlass.mutants");
 
     /** A mutant that the first seeds find. */

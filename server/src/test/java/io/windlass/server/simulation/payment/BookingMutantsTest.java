@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugsAmongGuests() {
         return find(
                 Stays.class,
@@ -111,6 +113,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugsAmongBuyers() {
         return find(
                 Cards.class,
@@ -135,6 +138,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugsInRandomRuns() {
         return find(
                 Rules.class,
@@ -177,6 +181,7 @@ class BookingMutantsTest {
     }
 
     @TestFactory
+    @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugsAfterTheCharge() {
         return find(
                 Rules.class,

@@ -171,7 +171,7 @@ class CatalogueTest {
         assertEquals(ids, listed(list, "reservation_id", "email", "bo@EXAMPLE.org", "limit", "1"));
     }
 
-    @Tag("long")
+    @Tag("release")
     @Test
     void aListFindsAGuestBehindMoreRowsThanOneTurnReads() {
         house.rooms(3_000, "1");

@@ -62,7 +62,7 @@ class HotelContractTest {
      * Among all endpoints a draft seldom finds its hotel, so runs have a choice of them. What needs
      * a paid stay is met in the tests that have a wallet and payments.
      */
-    @Tag("long")
+    @Tag("release")
     @Test
     void runsMeetAllThatNeedsNoMoney() {
         Set<String> events = new TreeSet<>();

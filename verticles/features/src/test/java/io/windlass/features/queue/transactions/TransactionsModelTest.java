@@ -291,7 +291,7 @@ class TransactionsModelTest {
                         user.init("a", 1), member, List.of(new ReaderGroups.Committed(lane(0), 1, "")))));
     }
 
-    @Tag("long")
+    @Tag("release")
     @Test
     void aProducerThatHasUsedUpItsEpochsGetsAnotherId() {
         user.put("orders", LANES);

@@ -31,7 +31,7 @@ final class SeedsExtension implements TestTemplateInvocationContextProvider {
         int count = context.getRequiredTestMethod().getAnnotation(Seeds.class).value();
         // Mixed, because the first draws of java.util.Random hardly differ for 1, 2, 3.
         long first = Long.getLong(FIRST, 1L);
-        return LongStream.range(first, first + SeedCount.of(count, Long.MAX_VALUE))
+        return LongStream.range(first, first + SeedCount.of(count))
                 .map(Hashes::mix)
                 .mapToObj(Run::new);
     }

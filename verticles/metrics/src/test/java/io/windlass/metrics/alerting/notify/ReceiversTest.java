@@ -102,7 +102,7 @@ email_configs: [{to: a@b, headers: {'A: b': c}}] | email_configs[0].headers.A: b
                         .toList());
     }
 
-    /** The functions that are younger than the Alertmanager of {@link ParityTest}, and failures. */
+    /** The functions that are younger than the Alertmanager of {@link ParityIT}, and failures. */
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '~', textBlock = """
 {{ .StartsAt | tz "Europe/Berlin" | date "15:04 MST Z07:00" }} # 14:26 CEST +02:00

@@ -20,13 +20,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real Alertmanager and the receivers of a node make the same requests of the same files. */
-@Tag("slow")
-class ParityTest {
+class ParityIT {
     private static final String FIRING_ONLY = "/services/T/B/other";
     private static final List<String> PATHS =
             List.of("/hook", "/hook/few", "/services/T/B/key", FIRING_ONLY, "/v2/enqueue", "/eu/v2/enqueue");
@@ -60,7 +58,7 @@ class ParityTest {
     }
 
     private static String resource(String name) throws IOException {
-        try (InputStream in = ParityTest.class.getResourceAsStream(name)) {
+        try (InputStream in = ParityIT.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

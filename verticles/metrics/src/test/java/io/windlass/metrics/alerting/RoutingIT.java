@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random trees of routes give the receivers that the real {@code amtool} names. */
-class RoutingTest {
+class RoutingIT {
     private static final int RECEIVERS = 20;
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<String> VALUES = List.of("x", "y", "xy", "x y", "x,y", "1.5", "'x'");

@@ -20,20 +20,59 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** SeaweedFS as an S3 service on the loopback address, with one bucket and without telemetry. */
-public final class Weed implements AutoCloseable {
+/**
+ * An S3 service on the loopback address, with one bucket: S3Proxy, or with {@code -Dwindlass.s3=seaweedfs} the {@code
+ * weed} of the PATH. Both check signatures.
+ */
+public final class S3Server implements AutoCloseable {
     /** The address of its bucket. */
     public static final String BUCKET = "s3://ledger";
 
     private static final String KEY = "test-key";
     private static final String SECRET = "test-secret";
 
+    private static final boolean IS_SEAWEED = "seaweedfs".equals(System.getProperty("windlass.s3"));
+
+    private final int filer = FreePort.next();
     private final int port = FreePort.next();
     private final Process process;
 
-    /** Starts the {@code weed} of the PATH, and waits until it stores objects. */
-    public Weed(Path directory) throws IOException {
-        Files.createDirectories(directory);
+    /** Starts the service, and waits until it stores objects. */
+    public S3Server(Path directory) throws IOException {
+        Path log = Files.createDirectories(directory).resolve("s3.log");
+        process = new ProcessBuilder(IS_SEAWEED ? seaweed(directory) : s3proxy(directory))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            Await.until(() -> !process.isAlive() || stores());
+            assertTrue(process.isAlive(), Files.readString(log));
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private List<String> s3proxy(Path directory) throws IOException {
+        Path buckets = directory.resolve("buckets");
+        Files.createDirectories(buckets.resolve("ledger"));
+        Files.write(
+                directory.resolve("s3.properties"),
+                List.of(
+                        "s3proxy.endpoint=" + endpoint(),
+                        "s3proxy.authorization=aws-v4",
+                        "s3proxy.identity=" + KEY,
+                        "s3proxy.credential=" + SECRET,
+                        "jclouds.provider=filesystem-nio2",
+                        "jclouds.identity=unused",
+                        "jclouds.credential=unused",
+                        "jclouds.filesystem.basedir=" + buckets));
+        Path jar = Project.root().resolve("server").resolve(Program.target()).resolve("s3proxy.jar");
+        return ShortLived.jdk("java", List.of("-jar", jar.toString(), "--properties", "s3.properties"));
+    }
+
+    private List<String> seaweed(Path directory) throws IOException {
         Files.writeString(
                 directory.resolve("s3.json"),
                 "{\"identities\":[{\"name\":\"test\",\"actions\":[\"Admin\"],\"credentials\":"
@@ -59,7 +98,7 @@ public final class Weed implements AutoCloseable {
                 "-s3.port.iceberg=0",
                 "-s3.localSocket=s3.sock",
                 "-filer.localSocket=filer.sock"));
-        int filer = FreePort.next();
+
         command.add("-filer.port=" + filer);
         Stream.of(
                         "master.port",
@@ -69,19 +108,7 @@ public final class Weed implements AutoCloseable {
                         "filer.port.grpc",
                         "s3.port.grpc")
                 .forEach(option -> command.add("-" + option + "=" + FreePort.next()));
-        Path log = directory.resolve("weed.log");
-        process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            Await.until(() -> !process.isAlive() || stores(filer));
-            assertTrue(process.isAlive(), Files.readString(log));
-        } catch (RuntimeException e) {
-            close();
-            throw e;
-        }
+        return command;
     }
 
     /** The settings that reach it, like {@code key=value}. */
@@ -114,11 +141,14 @@ public final class Weed implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** A directory below {@code /buckets} of the filer is a bucket. */
-    private boolean stores(int filer) {
+    private boolean stores() {
         try {
             new Socket(InetAddress.getLoopbackAddress(), port).close();
-            new Client(URI.create("http://127.0.0.1:" + filer)).send("PUT", "/buckets/ledger/first", "text/plain", "x");
+            if (IS_SEAWEED) {
+                // A directory below /buckets of the filer is a bucket.
+                new Client(URI.create("http://127.0.0.1:" + filer))
+                        .send("PUT", "/buckets/ledger/first", "text/plain", "x");
+            }
             store("probe").put("probe", new byte[] {1});
             return true;
         } catch (IOException | UncheckedIOException notYet) {
