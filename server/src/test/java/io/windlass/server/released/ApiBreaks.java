@@ -40,10 +40,10 @@ final class ApiBreaks {
         this.current = current;
     }
 
-    /** The document that the newest release served. */
-    static JsonNode releasedDocument() throws IOException {
-        try (InputStream text =
-                new GZIPInputStream(ApiBreaks.class.getResourceAsStream("/released/format-2-openapi.json.gz"))) {
+    /** The document that a release served. */
+    static JsonNode releasedDocument(Release release) throws IOException {
+        String name = "/released/format-" + release.format() + "-openapi.json.gz";
+        try (InputStream text = new GZIPInputStream(ApiBreaks.class.getResourceAsStream(name))) {
             return new ObjectMapper().readTree(text);
         }
     }

@@ -61,7 +61,7 @@ class ApiBreaksTest {
 
     /** Sets a member of the released document, or removes it if {@code value} is null. */
     private static List<String> breaksAfter(String pointer, String value) throws IOException {
-        JsonNode released = ApiBreaks.releasedDocument();
+        JsonNode released = ApiBreaks.releasedDocument(Release.FORMAT_2);
         JsonNode changed = released.deepCopy();
         JsonPointer place = JsonPointer.compile(pointer);
         ObjectNode parent = (ObjectNode) changed.at(place.head());

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.Redis;
 import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.production.Commands;
 import java.io.IOException;
@@ -30,13 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
  * Data that a released version has written opens whole (T51): everything reads as it did, and a
  * write that is sent again gets its first answer, but for the rank, which is that of today. Format
  * 1 has a snapshot, files of old ids, accounts in all states, and leaderboards with a revocation.
- * Format 2 has the same on three partitions, and data of every other system.
+ * Format 2 has the same on three partitions, and data of every other system. Format 3 adds a
+ * dispute, a changed stay, taxes, an ended season and a compacted topic.
  */
 @Tag("quick")
 class ReleasedDataIT {
-    /** Shortly after format 2 was written. The node lives then, or its samples would expire. */
-    private static final String WRITTEN = "@2026-12-26 07:00:00";
-
     @TempDir
     private Path data;
 
@@ -47,16 +46,54 @@ class ReleasedDataIT {
 
     @Test
     void theSecondFormatReadsAsItDid() throws IOException {
+        compare("/released/format-2", at("2026-12-26 07:00:00"), ReleasedDataIT::lasting);
+    }
+
+    @Test
+    void theThirdFormatReadsAsItDid() throws IOException {
+        compare("/released/format-3", at("2026-12-29 05:30:00"), ReleasedDataIT::lasting);
+    }
+
+    /** Kafka's transactions are committed, aborted and open; a third of the payments is archived. */
+    @Test
+    void keysHashesTransactionsAndArchivedPaymentsOfTheThirdFormatReadAsTheyDid() throws IOException {
+        JsonNode answers = open("/released/format-3-keys");
+        String owner = answers.get("owner").asText();
+        int port = Launch.freePort();
+        Launch launch = at("2026-12-29 10:11:00")
+                .with("http.keys=" + answers.get("http.keys").asText())
+                .with("resp.port=" + port);
+        try (RunningServer server = start(launch);
+                Redis redis = new Redis(port)) {
+            compare(answers, client(server, owner), ReleasedDataIT::lasting);
+            for (JsonNode key : answers.get("keys")) {
+                client(server, key.get(0).asText())
+                        .get("/v1/payments/p-0")
+                        .expect(key.get(1).asInt());
+            }
+            assertEquals("+OK", redis.send("AUTH " + owner));
+            for (JsonNode read : answers.get("redis")) {
+                assertEquals(read.get(1).asText(), redis.send(read.get(0).asText()));
+            }
+            assertEquals(List.of(":0", ":1"), redis.send(List.of("PERSIST user:1", "PERSIST user:2")));
+        }
+    }
+
+    private static Client client(RunningServer server, String key) {
+        return new Client(server.client().base(), server.client().http(), key);
+    }
+
+    /** A node that lives shortly after its data was written, or samples and messages would expire. */
+    private Launch at(String time) {
         String library = Commands.run(data, "faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD");
-        Launch then = Launch.on(data)
+        return Launch.on(data)
                 .under(
                         "env",
                         "TZ=UTC",
                         "LD_PRELOAD=" + library,
-                        "FAKETIME=" + WRITTEN,
+                        "FAKETIME=@" + time,
                         "FAKETIME_DONT_FAKE_MONOTONIC=1",
                         "FAKETIME_FORCE_MONOTONIC_FIX=0");
-        compare("/released/format-2", then, ReleasedDataIT::lasting);
     }
 
     /** Drops the node's port, and the rank in the answer to a repeated score. */
@@ -72,26 +109,37 @@ class ReleasedDataIT {
     }
 
     private void compare(String format, Launch launch, BiFunction<String, JsonNode, JsonNode> kept) throws IOException {
-        unpack(format + ".zip");
-        JsonNode answers;
-        try (InputStream text = getClass().getResourceAsStream(format + "-answers.json")) {
-            answers = new ObjectMapper().readTree(text);
+        JsonNode answers = open(format);
+        try (RunningServer server = start(launch)) {
+            compare(answers, server.client(), kept);
         }
-        try (RunningServer server = launch.with("log.segment.bytes=1048576").startReady()) {
-            Client http = server.client();
-            List<Executable> checks = new ArrayList<>();
-            for (JsonNode read : answers.get("reads")) {
-                String path = read.get(0).asText();
-                JsonNode now = kept.apply(path, http.get(path).json());
-                checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
-            }
-            for (JsonNode sent : answers.get("again")) {
-                String body = sent.get(1).toString();
-                String path = sent.get(0).asText();
-                JsonNode now = http.post(path, body).json();
-                checks.add(() -> assertAnswer(kept.apply(path, sent.get(2)), now, body));
-            }
-            assertAll(checks);
+    }
+
+    private static void compare(JsonNode answers, Client http, BiFunction<String, JsonNode, JsonNode> kept) {
+        List<Executable> checks = new ArrayList<>();
+        for (JsonNode read : answers.get("reads")) {
+            String path = read.get(0).asText();
+            JsonNode now = kept.apply(path, http.get(path).json());
+            checks.add(() -> assertAnswer(kept.apply(path, read.get(1)), now, path));
+        }
+        for (JsonNode sent : answers.get("again")) {
+            String body = sent.get(1).toString();
+            String path = sent.get(0).asText();
+            JsonNode now = kept.apply(path, http.post(path, body).json());
+            checks.add(() -> assertAnswer(kept.apply(path, sent.get(2)), now, body));
+        }
+        assertAll(checks);
+    }
+
+    private static RunningServer start(Launch launch) throws IOException {
+        return launch.with("log.segment.bytes=1048576").startReady();
+    }
+
+    /** Unpacks a data directory, and returns the answers that its release gave. */
+    private JsonNode open(String format) throws IOException {
+        unpack(format + ".zip");
+        try (InputStream text = getClass().getResourceAsStream(format + "-answers.json")) {
+            return new ObjectMapper().readTree(text);
         }
     }
 

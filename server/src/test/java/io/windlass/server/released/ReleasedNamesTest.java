@@ -17,31 +17,43 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The numbers and names that released versions store, send to each other and publish. The golden
+ * The numbers and names that released versions store, send to each other and publish. A release's
  * file has a line for each; a message's line ends with the first format that has it.
  */
 class ReleasedNamesTest {
-    private static final int RELEASED_FORMAT = 2;
-    private static final Path GOLDEN = Path.of("src/test/resources/released/format-2-names.txt");
+    private static final int RELEASED_FORMAT = 3;
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
                     Features.all().stream(), Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
             .toList();
 
-    private static List<String> released;
-
-    @BeforeAll
-    static void read() throws IOException {
-        released = Files.readAllLines(GOLDEN);
+    static IntStream formats() {
+        return IntStream.rangeClosed(2, RELEASED_FORMAT);
     }
 
-    @Test
-    void everyReleasedNumberAndNameStays() {
+    private static Path file(int format) {
+        return Path.of("src/test/resources/released/format-" + format + "-names.txt");
+    }
+
+    @BeforeAll
+    static void writeTheFileOfANewRelease() throws IOException {
+        if (Boolean.getBoolean("windlass.update") && !Files.exists(file(RELEASED_FORMAT))) {
+            Files.write(file(RELEASED_FORMAT), lines());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("formats")
+    void everyReleasedNumberAndNameStays(int format) throws IOException {
+        List<String> released = Files.readAllLines(file(format));
         List<String> current =
                 lines().stream().map(ReleasedNamesTest::withoutFormat).toList();
         assertEquals(
@@ -52,8 +64,10 @@ class ReleasedNamesTest {
                 "these are released: keep them, and add what you need beside them");
     }
 
-    @Test
-    void releasedTablesKeepTheirOrder() {
+    @ParameterizedTest
+    @MethodSource("formats")
+    void releasedTablesKeepTheirOrder(int format) throws IOException {
+        List<String> released = Files.readAllLines(file(format));
         assertEquals(
                 released.stream().filter(line -> line.contains(" table ")).toList(),
                 FEATURES.stream()
@@ -64,9 +78,9 @@ class ReleasedNamesTest {
 
     /** A node that is sent an event which it does not know stops that partition. */
     @Test
-    void everyMessageSaysTheFirstFormatThatHasItsNewestVersion() {
+    void everyMessageSaysTheFirstFormatThatHasItsNewestVersion() throws IOException {
         Map<String, Integer> formats = new TreeMap<>();
-        for (String line : released) {
+        for (String line : Files.readAllLines(file(RELEASED_FORMAT))) {
             if (!withoutFormat(line).equals(line)) {
                 String format = line.substring(line.lastIndexOf(' ') + 1);
                 formats.put(withoutFormat(line), Integer.parseInt(format));

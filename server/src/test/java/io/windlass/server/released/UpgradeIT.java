@@ -55,7 +55,7 @@ class UpgradeIT {
 
     /** With one partition, format 2 nodes served most systems without ever raising the format. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1"})
+    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1", "FORMAT_3, 4", "FORMAT_3, 1"})
     void noNodeEndsAndNoAcknowledgedWriteIsLost(Release from, int partitions) throws Exception {
         release = from;
         cluster = new ProductionCluster(directory);

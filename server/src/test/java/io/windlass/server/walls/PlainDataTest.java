@@ -18,10 +18,10 @@ import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.spi.queue.Unpacker;
-import io.windlass.server.process.BuildInfo;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -40,11 +40,21 @@ import org.junit.jupiter.api.Test;
 class PlainDataTest {
     private static final List<Class<?>> RELAYED = List.of(Lookup.class, Survey.class, SharedTable.class, Origin.class);
 
+    /** The relay's envelopes, and what travels in a component of the type Object or Document. */
+    private static final List<String> UNDECLARED = List.of(
+            "edge.node.routing.Relay$Order",
+            "edge.node.routing.Relay$Result",
+            "kernel.field.FieldType$Null",
+            "features.payment.state.CheckoutView",
+            "features.payment.reconciliation.BookQuestion$Entries",
+            "features.payment.reconciliation.BookQuestion$Mismatches",
+            "features.payment.state.Reconciliation$Shown");
+
     /** The types of which each node has its own instances. */
     private static final Set<Class<?>> NODE_PARTS =
             Set.of(Feature.class, Endpoint.class, Page.class, RespCommand.class, Unpacker.class);
 
-    private static final Path SHAPES = Path.of("src/test/resources/golden/relayed.txt");
+    private static final Path SHAPES = Path.of("src/test/resources/released/format-3-relayed.txt");
     private static final Pattern OUTSIDE =
             Pattern.compile("java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
                     + "|net\\.(\\w*Socket|Inet\\w*|http\\..*)"
@@ -65,26 +75,21 @@ class PlainDataTest {
 
     /** Nodes match records by name and components, so both are a protocol during an upgrade. */
     @Test
-    void theRelayedRecordsOfTheListKeepTheirNamesAndComponents() throws IOException {
+    void releasedRecordsKeepTheirNamesAndComponents() throws IOException {
         checkAll();
-        String version = BuildInfo.OWN.version();
-        boolean isRelease = !version.endsWith("-SNAPSHOT");
         Set<String> shapes = new TreeSet<>();
         seen.stream()
                 .filter(Class.class::isInstance)
                 .flatMap(type -> shapes((Class<?>) type))
                 .forEach(shapes::add);
-        if (Boolean.getBoolean("windlass.update")) {
-            // Before a release only the relay's own records are held.
-            Stream<String> held = shapes.stream().filter(line -> isRelease || line.startsWith("edge.node."));
-            Files.write(SHAPES, Stream.concat(Stream.of(version), held).toList());
+        if (Boolean.getBoolean("windlass.update") && !Files.exists(SHAPES)) {
+            Files.write(SHAPES, shapes);
         }
         List<String> listed = Files.readAllLines(SHAPES);
-        assertTrue(!isRelease || listed.get(0).equals(version), "run with -Dwindlass.update=true");
         assertEquals(
                 List.of(),
-                listed.stream().skip(1).filter(line -> !shapes.contains(line)).toList(),
-                listed.get(0) + " relays these: keep them, and add new records");
+                listed.stream().filter(line -> !shapes.contains(line)).toList(),
+                "a release relays these: keep them, and add new records");
     }
 
     /** A peer can have any record of this server constructed. */
@@ -104,9 +109,7 @@ class PlainDataTest {
 
     private void checkAll() {
         RELAYED.forEach(type -> check(type, "the relay"));
-        Stream.of("Relay$Order", "Relay$Result")
-                .forEach(name ->
-                        check(CODE.get("io.windlass.edge.node.routing." + name).reflect(), "the relay"));
+        UNDECLARED.forEach(name -> check(CODE.get("io.windlass." + name).reflect(), "the relay"));
     }
 
     private static Stream<String> shapes(Class<?> type) {
@@ -130,6 +133,8 @@ class PlainDataTest {
         if (type instanceof ParameterizedType generic) {
             check(generic.getRawType(), owner);
             arguments(generic).forEach(argument -> check(argument, owner));
+        } else if (type instanceof WildcardType wildcard) {
+            check(wildcard.getUpperBounds()[0], owner);
         } else if (type instanceof Class<?> raw
                 && !raw.isPrimitive()
                 && !NODE_PARTS.contains(raw)
@@ -147,14 +152,20 @@ class PlainDataTest {
                 .mapToObj(i -> generic.getActualTypeArguments()[i]);
     }
 
+    /** The type arguments of all its interfaces, also of inherited ones. */
+    private static Stream<Type> results(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type.getGenericInterfaces())
+                        .filter(ParameterizedType.class::isInstance)
+                        .flatMap(one -> arguments((ParameterizedType) one)),
+                Stream.of(type.getInterfaces()).flatMap(PlainDataTest::results));
+    }
+
     private void checkClass(Class<?> type, String owner) {
         if (type.isRecord()) {
             Stream.of(type.getRecordComponents())
                     .forEach(component -> check(component.getGenericType(), type.getName()));
-            Stream.of(type.getGenericInterfaces())
-                    .filter(ParameterizedType.class::isInstance)
-                    .flatMap(one -> arguments((ParameterizedType) one))
-                    .forEach(result -> check(result, type.getName()));
+            results(type).forEach(result -> check(result, type.getName()));
         } else if (type.isInterface() && type.getName().startsWith("io.windlass.") && !ValueCodec.isPlain(type)) {
             CODE.stream()
                     .filter(one -> !one.isInterface() && one.isAssignableTo(type))

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Cluster;
 import io.windlass.server.it.harness.Got;
@@ -69,7 +70,10 @@ class ClusterIT {
             // and everybody knows the new term, though nothing was written in it
             Await.until(() -> terms(cluster), terms -> terms.size() <= 1);
             for (int node : NODES) {
-                cluster.client(node).post("/v1/cluster/format", "").expect(200).has("/format", "3");
+                cluster.client(node)
+                        .post("/v1/cluster/format", "")
+                        .expect(200)
+                        .has("/format", "" + FormatFeature.NEWEST);
             }
             cluster.run("restart", Integer.toString(second));
             assertFalse(cluster.leader(first, 1) == second);

@@ -18,7 +18,7 @@ public final class FormatFeature implements Feature<Formats> {
     public static final FormatFeature ONLY = new FormatFeature();
 
     /** The newest format that this build reads. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
 
     /** The answer to a command whose events some nodes may not be able to read yet. */
     public static final Unavailable TOO_NEW = new Unavailable(
