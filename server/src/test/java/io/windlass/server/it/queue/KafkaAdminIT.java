@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's admin client against one node with three logs. */
 class KafkaAdminIT {
@@ -82,14 +84,55 @@ class KafkaAdminIT {
     }
 
     @Test
-    void moreCopiesThanTheNodeMakesAreRefused() {
+    void aTopicThatAsksForMoreCopiesIsCreatedAndShowsThoseItHas() throws Exception {
+        var made = admin.createTopics(List.of(
+                new NewTopic("safe", 1, (short) 3), new NewTopic("assigned", Map.of(0, List.of(1, 2, 3)))));
+
+        for (String name : List.of("safe", "assigned")) {
+            assertEquals(1, made.replicationFactor(name).get());
+            var shown =
+                    admin.describeTopics(List.of(name)).allTopicNames().get().get(name);
+            assertEquals(1, shown.partitions().get(0).replicas().size());
+        }
         assertRefused(
-                "replication factor can be at most 1",
-                admin.createTopics(List.of(new NewTopic("safe", 1, (short) 3))).all());
+                "replication factor",
+                admin.createTopics(List.of(new NewTopic("none", 1, (short) 0))).all());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "compression.type, gzip, producer",
+        "min.insync.replicas, 2, 1",
+        "max.message.bytes, 50000000, 1114112",
+        "remote.storage.enable, true, false",
+        "local.retention.ms, 1000, -2",
+        "message.timestamp.after.max.ms, 1000, 9223372036854775807",
+        "leader.replication.throttled.replicas, *, ''",
+        "message.format.version, 2.8,",
+        "compression.zstd.level, 5,"
+    })
+    void aNewTopicShowsWhatIsDoneInPlaceOfAnUnsupportedSetting(String name, String wanted, String done)
+            throws Exception {
+        admin.createTopics(List.of(
+                        new NewTopic(name, 1, (short) 1).configs(Map.of(name, wanted, "retention.ms", "90000"))))
+                .all()
+                .get();
+
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        var config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
+        assertEquals(done, config.get(name) == null ? null : config.get(name).value());
+        assertEquals("90000", config.get("retention.ms").value());
+        var set = new AlterConfigOp(new ConfigEntry(name, wanted), AlterConfigOp.OpType.SET);
         assertRefused(
-                "min.insync.replicas can be at most 1",
-                admin.createTopics(
-                                List.of(new NewTopic("safe", 1, (short) 1).configs(Map.of("min.insync.replicas", "2"))))
+                name, admin.incrementalAlterConfigs(Map.of(topic, List.of(set))).all());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"compression.type, zip", "retension.ms, 1", "max.message.bytes, many"})
+    void aSettingThatKafkaRefusesCreatesNoTopic(String name, String value) {
+        assertRefused(
+                name,
+                admin.createTopics(List.of(new NewTopic("wrong", 1, (short) 1).configs(Map.of(name, value))))
                         .all());
     }
 

@@ -1,8 +1,6 @@
 package io.windlass.server.it.queue;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
@@ -16,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -24,7 +21,6 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -133,16 +129,12 @@ class KafkaConformanceIT {
     }
 
     @Test
-    void unlimitedRetentionIsKeptAndRecompressionIsRefused() throws Exception {
+    void unlimitedRetentionIsKept() throws Exception {
         try (Admin admin = admin()) {
             NewTopic kept = new NewTopic("kept", 1, (short) 1).configs(Map.of("retention.ms", "-1"));
-            NewTopic packed = new NewTopic("packed", 1, (short) 1).configs(Map.of("compression.type", "gzip"));
-            var results = admin.createTopics(List.of(kept, packed)).values();
+            admin.createTopics(List.of(kept)).all().get();
 
-            results.get("kept").get();
             node.client().get("/v1/topics/kept").has("/retention_hours", "87600");
-            Throwable refusal = assertThrows(ExecutionException.class, results.get("packed")::get);
-            assertInstanceOf(InvalidConfigurationException.class, refusal.getCause());
         }
     }
 

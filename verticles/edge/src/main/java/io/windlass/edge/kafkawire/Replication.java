@@ -4,10 +4,7 @@ import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 
-/**
- * Refuses wishes for more copies than the logs of the queue make. A topic always has the replicas
- * of its logs.
- */
+/** A topic always has the replicas of its logs. A new one may ask for more; a change may not. */
 record Replication(WireNodes.Reachable nodes) {
     static Replication of(WireNodes nodes, WireCall call) {
         return new Replication(nodes.from(call.session().reached()));
@@ -24,9 +21,8 @@ record Replication(WireNodes.Reachable nodes) {
 
     /** Checks a replication factor; -1 asks for the default. */
     void checkFactor(int factor) {
-        if (factor > replicas() || factor == 0 || factor < -1) {
-            throw Errors.INVALID_REPLICATION_FACTOR.exception(
-                    "the replication factor can be at most " + replicas() + ", the replicas of the queue's logs");
+        if (factor == 0 || factor < -1) {
+            throw Errors.INVALID_REPLICATION_FACTOR.exception("the replication factor must be positive, or -1");
         }
     }
 
@@ -37,12 +33,16 @@ record Replication(WireNodes.Reachable nodes) {
         }
     }
 
+    boolean exceedsMajority(TopicCatalog.Edit edit) {
+        String value = edit.value().strip();
+        return edit.name().equals(TopicCatalog.MIN_IN_SYNC)
+                && value.matches("\\+?[0-9]{1,18}")
+                && Long.parseLong(value) > majority();
+    }
+
     void check(List<TopicCatalog.Edit> edits) {
         for (TopicCatalog.Edit edit : edits) {
-            String value = edit.value().strip();
-            if (edit.name().equals(TopicCatalog.MIN_IN_SYNC)
-                    && value.matches("\\+?[0-9]{1,18}")
-                    && Long.parseLong(value) > majority()) {
+            if (exceedsMajority(edit)) {
                 throw Errors.INVALID_CONFIG.exception(edit.name()
                         + " can be at most "
                         + majority()

@@ -90,11 +90,12 @@ final class TopicApis<S> {
                     "the name of a topic has 1 to 249 letters, digits and . _ -");
         }
         replication.checkFactor(topic.replicationFactor());
-        topic.assignments().forEach(one -> replication.checkAssignment(one.brokerIds()));
         List<Edit> edits = topic.configs().stream()
                 .map(one -> Edit.of(one.name(), Optional.ofNullable(one.value())))
+                .map(edit -> replication.exceedsMajority(edit)
+                        ? Edit.of(edit.name(), Optional.of(replication.majority()))
+                        : edit)
                 .toList();
-        replication.check(edits);
         return new Change(topic.name(), Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
     }
 

@@ -78,7 +78,9 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
                 wanted.mode(),
                 wanted.partitions(),
                 Optional.empty(),
-                wanted.edits());
+                wanted.edits().stream()
+                        .filter(edit -> wanted.mode() != Mode.CREATE || !TopicSetting.isIgnoredAtCreation(edit))
+                        .toList());
         return isDry ? TopicPlans.check(change) : TopicPlans.change(change, spreads);
     }
 

@@ -7,9 +7,11 @@ import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * A setting of topics, under Kafka's name. A value is obeyed or refused.
+ * A setting of topics, under Kafka's name. A value is obeyed or refused, except where {@link
+ * #isIgnoredAtCreation}.
  *
  * @param usual the default value
  * @param isForHttp whether it changes what the queue does. The others are taken from Kafka's
@@ -73,6 +75,17 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
     private static final String UNCHECKED = "timestamps are not checked";
     private static final String UNTIERED = "there is no tiered storage";
     private static final String UNTHROTTLED = "replication is not throttled by topic";
+
+    /** Kafka's features that the queue lacks, as {@code name=value}. */
+    private static final Pattern MISSING = Pattern.compile(String.join(
+            "|",
+            "compression[.]type=(uncompressed|gzip|snappy|lz4|zstd)",
+            "compression[.](gzip|lz4|zstd)[.]level=-?[0-9]+",
+            "message[.]format[.]version=.+",
+            "message[.]timestamp[.](before|after|difference)[.]max[.]ms=[0-9]+",
+            "remote[.](storage[.]enable|log[.]copy[.]disable|log[.]delete[.]on[.]disable)=(?i:true|false)",
+            "local[.]retention[.](ms|bytes)=-?[0-9]+",
+            "(leader|follower)[.]replication[.]throttled[.]replicas=.+"));
 
     /** All settings. */
     public static final List<TopicSetting> ALL = List.of(
@@ -141,6 +154,20 @@ public record TopicSetting(String name, String usual, SettingValues values, bool
 
     public static Optional<TopicSetting> named(String name) {
         return ALL.stream().filter(one -> one.name.equals(name)).findFirst();
+    }
+
+    /**
+     * Whether Kafka would obey an edit that the queue cannot. Kafka's programs create their topics with
+     * such settings, so the topic gets the default, and its description shows that.
+     */
+    public static boolean isIgnoredAtCreation(TopicCatalog.Edit edit) {
+        String value = edit.value().strip();
+        return edit.name().equals(MESSAGE_BYTES.name)
+                ? SettingValues.ints(Batch.BYTES_MAX + 1, Integer.MAX_VALUE)
+                        .reader()
+                        .apply(value)
+                        .isPresent()
+                : MISSING.matcher(edit.name() + "=" + value).matches();
     }
 
     /** The setting as the Kafka port shows it. */

@@ -125,11 +125,11 @@ class TopicSettingsTest {
         "retension.ms,1",
         "cleanup.policy,keep",
         "cleanup.policy,''",
-        "compression.type,gzip",
-        "max.message.bytes,10000000",
+        "compression.type,zip",
+        "max.message.bytes,-1",
         "min.cleanable.dirty.ratio,1.5",
         "max.compaction.lag.ms,4",
-        "remote.storage.enable,true"
+        "remote.storage.enable,maybe"
     })
     void aSettingThatWouldNotBeObeyedIsRefusedByName(String name, String value) {
         Answer answer = change(Mode.CREATE, set("min.compaction.lag.ms", 5), set(name, value));
