@@ -39,6 +39,23 @@ public class MetricsIT {
         }
     }
 
+    @Test
+    void queriesAndRulesFindScrapedBoundsInEitherSpelling() throws IOException {
+        try (ScrapedTarget target = new ScrapedTarget();
+                RunningServer server = Launch.on(data).startReady()) {
+            Client http = server.client();
+            String job = "{\"targets\":[\"%s\"],\"metrics_path\":\"/bounds\",\"interval_seconds\":1}";
+            http.put("/v1/scrapes/shop", job.formatted(target.address())).expect(200);
+            assertEquals(8, await(http, "sum(wait_bucket{le='1.0'}) + sum(pause{quantile='1.0'})"));
+
+            assertEquals("3", ask(http, "wait_bucket{le='1'}").at("/0/value/1").asText());
+            assertEquals("5", ask(http, "pause{quantile='1'}").at("/0/value/1").asText());
+            String rules = "groups: [{name: g, interval: 1s, rules: [{record: fast, expr: 'wait_bucket{le=\"1\"}'}]}]";
+            http.send("PUT", "/v1/alert-rules/shop", "application/yaml", rules).expect(200);
+            assertEquals(3, await(http, "fast"));
+        }
+    }
+
     /** The requests of Grafana's Prometheus data source, which sends forms by POST. */
     private static void answersGrafana(Client http) {
         long now = System.currentTimeMillis() / 1_000 + 1;

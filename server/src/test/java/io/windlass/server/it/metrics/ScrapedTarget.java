@@ -15,6 +15,13 @@ final class ScrapedTarget implements AutoCloseable {
     ScrapedTarget() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         page("/metrics", "text/plain; version=0.0.4", "visits_total{page=\"a\"} %d\n");
+        page("/bounds", "text/plain; version=0.0.4", """
+                # TYPE wait histogram
+                wait_bucket{le="1"} 3
+                wait_bucket{le="10"} 4
+                # TYPE pause summary
+                pause{quantile="1"} 5
+                """);
         page("/found", "application/json", "[{\"targets\":[\"" + address() + "\"]}]");
         server.start();
     }

@@ -3,8 +3,6 @@ package io.windlass.metrics.ingest;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.tsdb.WireException;
-import java.math.BigDecimal;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -23,7 +21,6 @@ import java.util.regex.Pattern;
 public final class Exposition {
     private static final Pattern ABOUT =
             Pattern.compile("(?s)#[ \\t]+(TYPE|HELP|UNIT)[ \\t]+" + "(\"(?:[^\"\\\\]|\\\\.)*+\"|\\S+)[ \\t]*(.*)");
-    private static final Pattern DECIMAL = Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final double MILLIS = 1_000;
 
     private final String text;
@@ -197,26 +194,9 @@ public final class Exposition {
      */
     public static void normalize(String type, Map<String, String> labels) {
         if (type.equals("histogram") || type.equals("summary")) {
-            labels.computeIfPresent(type.equals("histogram") ? "le" : "quantile", (name, value) -> normal(value));
+            labels.computeIfPresent(
+                    type.equals("histogram") ? "le" : "quantile", (name, value) -> Numbers.bound(value));
         }
-    }
-
-    /** The shortest digits, with an exponent where the format {@code g} of Go has one. */
-    private static String normal(String number) {
-        if (number.matches("(?i)[+-]?inf(inity)?")) {
-            return number.startsWith("-") ? "-Inf" : "+Inf";
-        }
-        double value = DECIMAL.matcher(number).matches() ? Double.parseDouble(number) : Double.NaN;
-        if (!Double.isFinite(value)) {
-            return number;
-        }
-        BigDecimal shortest = new BigDecimal(Numbers.plain(value)).stripTrailingZeros();
-        int exponent = shortest.precision() - shortest.scale() - 1;
-        if (exponent >= -4 && exponent < 6) {
-            return shortest.toPlainString() + (shortest.scale() > 0 ? "" : ".0");
-        }
-        return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()
-                + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 
     /** Reads one label and returns the place of the next. */

@@ -7,6 +7,8 @@ import java.util.function.LongConsumer;
 /**
  * A condition on one label. A regular expression has to match the whole value, in the syntax of RE2
  * and in time linear to the value. A series without the label has the empty value.
+ *
+ * <p>Scrapes store {@code le="1"} and {@code quantile="1"} as {@code "1.0"}, so both spellings match.
  */
 public final class Matcher {
 
@@ -33,11 +35,15 @@ public final class Matcher {
     private final String value;
     private final Pattern pattern;
 
-    private Matcher(String name, Kind kind, String value, Pattern pattern) {
+    /** The value as a scrape stores it; null if the spelling counts. */
+    private final String bound;
+
+    private Matcher(String name, Kind kind, String value, Pattern pattern, boolean isBound) {
         this.name = name;
         this.kind = kind;
         this.value = value;
         this.pattern = pattern;
+        this.bound = isBound ? Numbers.bound(value) : null;
     }
 
     /**
@@ -52,7 +58,8 @@ public final class Matcher {
     /** The same; {@code memory} gets the bytes of a regular expression before it is compiled. */
     public static Matcher of(String name, Kind kind, String value, LongConsumer memory) {
         boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
-        return new Matcher(name, kind, value, literal ? null : pattern(value, false, memory));
+        boolean isBound = name.equals("le") || name.equals("quantile");
+        return new Matcher(name, kind, value, literal ? null : pattern(value, false, memory), isBound);
     }
 
     static Pattern pattern(String expression, boolean isCapturing, LongConsumer memory) {
@@ -76,17 +83,38 @@ public final class Matcher {
         return value;
     }
 
+    /** Whether {@link #value} is the only text that matches, so that an index can look it up. */
+    public boolean isExact() {
+        return kind == Kind.EQUAL && bound == null;
+    }
+
+    /** Returns a copy that tells the spellings of a number apart. */
+    public Matcher asSpelled() {
+        return new Matcher(name, kind, value, pattern, false);
+    }
+
     public boolean matches(String candidate) {
         return switch (kind) {
-            case EQUAL -> value.equals(candidate);
-            case NOT_EQUAL -> !value.equals(candidate);
-            case MATCHES -> pattern.matches(candidate);
-            case NOT_MATCHES -> !pattern.matches(candidate);
+            case EQUAL -> isValue(candidate);
+            case NOT_EQUAL -> !isValue(candidate);
+            case MATCHES -> fitsPattern(candidate);
+            case NOT_MATCHES -> !fitsPattern(candidate);
         };
     }
 
     public boolean matches(Labels labels) {
         return matches(labels.get(name));
+    }
+
+    private boolean isValue(String candidate) {
+        return value.equals(candidate) || (bound != null && bound.equals(Numbers.bound(candidate)));
+    }
+
+    private boolean fitsPattern(String candidate) {
+        return pattern.matches(candidate)
+                || (bound != null
+                        && candidate.endsWith(".0")
+                        && pattern.matches(candidate.substring(0, candidate.length() - 2)));
     }
 
     @Override

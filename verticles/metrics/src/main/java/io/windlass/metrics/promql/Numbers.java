@@ -3,11 +3,34 @@ package io.windlass.metrics.promql;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Numbers as Prometheus reads and writes them. */
 public final class Numbers {
 
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?+(\\d++\\.?+\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+    private static final Pattern INFINITE = Pattern.compile("(?i)[+-]?inf(inity)?");
+
     private Numbers() {}
+
+    /** A value of {@code le} or {@code quantile} as OpenMetrics spells it; any other text stays as it is. */
+    public static String bound(String number) {
+        if (INFINITE.matcher(number).matches()) {
+            return number.startsWith("-") ? "-Inf" : "+Inf";
+        }
+        double value = DECIMAL.matcher(number).matches() ? Double.parseDouble(number) : Double.NaN;
+        if (!Double.isFinite(value)) {
+            return number;
+        }
+        BigDecimal shortest = new BigDecimal(plain(value)).stripTrailingZeros();
+        int exponent = shortest.precision() - shortest.scale() - 1;
+        if (exponent >= -4 && exponent < 6) {
+            return shortest.toPlainString() + (shortest.scale() > 0 ? "" : ".0");
+        }
+        return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()
+                + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
 
     /**
      * A sample as the HTTP API writes it: the shortest decimal, with an exponent if it is tiny or

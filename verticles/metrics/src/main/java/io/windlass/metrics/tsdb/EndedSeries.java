@@ -131,7 +131,7 @@ final class EndedSeries {
         long mask = 0;
         long wanted = 0;
         for (Matcher matcher : matchers) {
-            if (matcher.kind() == Matcher.Kind.EQUAL && !matcher.value().isEmpty()) {
+            if (matcher.isExact() && !matcher.value().isEmpty()) {
                 long signature = signature(matcher.name(), matcher.value());
                 wanted |= signature;
                 mask |= matcher.name().equals(Labels.METRIC) ? NAME_MASK : signature;

@@ -275,7 +275,8 @@ public final class SampleStore implements SampleSource, Closeable {
      */
     public void delete(List<Matcher> matchers, long fromMillis, long toMillis) throws IOException {
         BitSet series = new BitSet();
-        try (SelectedSeries selected = catalog.select(matchers, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
+        List<Matcher> spelled = matchers.stream().map(Matcher::asSpelled).toList();
+        try (SelectedSeries selected = catalog.select(spelled, fromMillis, 0, new SampleBudget(Long.MAX_VALUE))) {
             selected.forEach(one -> series.set(one.id));
         }
         Erasure erasure = new Erasure(series, fromMillis, toMillis);

@@ -195,7 +195,7 @@ final class SeriesIndex {
     /** A cheap upper bound of the series that {@code matcher} selects. */
     private int guess(Matcher matcher) {
         Map<String, List<StoredSeries>> values = byLabel.getOrDefault(matcher.name(), Map.of());
-        return matcher.kind() == Matcher.Kind.EQUAL
+        return matcher.isExact()
                 ? values.getOrDefault(matcher.value(), List.of()).size()
                 : byKey.size();
     }
@@ -203,7 +203,7 @@ final class SeriesIndex {
     /** The series whose label has a value that passes. */
     private List<StoredSeries> with(Matcher matcher, Runnable onValue) {
         String name = matcher.name();
-        if (matcher.kind() == Matcher.Kind.EQUAL) {
+        if (matcher.isExact()) {
             return with(name, List.of(matcher.value()));
         }
         List<String> values =
@@ -231,7 +231,7 @@ final class SeriesIndex {
 
     /** Looks at each value once: a regular expression takes longer than a look-up. */
     private static Predicate<Labels> remembering(Matcher matcher, Runnable onValue) {
-        if (matcher.kind() == Matcher.Kind.EQUAL) {
+        if (matcher.isExact()) {
             return matcher::matches;
         }
         Map<String, Boolean> known = new HashMap<>();

@@ -8,10 +8,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MatcherTest {
 
     private static final Labels API = Labels.of("job", "api", "__name__", "up", "empty", "");
+
+    @ParameterizedTest
+    @CsvSource({
+        "le, EQUAL, 1, 1.0, true",
+        "le, EQUAL, 1.0, 1, true",
+        "quantile, EQUAL, 0, 0.0, true",
+        "le, EQUAL, 1000000, 1e+06, true",
+        "le, EQUAL, 1.0E-4, 0.0001, true",
+        "le, EQUAL, 1, 10.0, false",
+        "le, EQUAL, 1, '', false",
+        "le, NOT_EQUAL, 1, 1.0, false",
+        "le, MATCHES, 1|5, 5.0, true",
+        "le, MATCHES, 5[.]0, 5.0, true",
+        "le, MATCHES, 1|5, +Inf, false",
+        "le, NOT_MATCHES, 1|5, 5.0, false",
+        "version, EQUAL, 1, 1.0, false"
+    })
+    void boundsMatchInEitherSpelling(String name, Matcher.Kind kind, String value, String stored, boolean matches) {
+        assertEquals(matches, Matcher.of(name, kind, value).matches(stored));
+    }
 
     @Test
     void regularExpressionsMatchTheWholeValue() {

@@ -165,6 +165,16 @@ class SampleStoreTest {
     }
 
     @Test
+    void aDeletionTakesOnlyTheSpellingOfABoundThatItNames() throws IOException {
+        add(series(1).with("le", "1"), now, 1);
+        add(series(1).with("le", "1.0"), now, 1);
+
+        store.delete(List.of(Matcher.of("le", Matcher.Kind.EQUAL, "1")), Long.MIN_VALUE, Long.MAX_VALUE);
+
+        assertEquals(1, read(now, now).size());
+    }
+
+    @Test
     void deletedSeriesMakeRoomForOthers() throws IOException {
         for (int i = 0; i < 40; i++) {
             add(series(i), now, 1);
