@@ -159,6 +159,24 @@ class AccessIT {
     }
 
     @Test
+    void aDateInMetadataIsTheValueDateOfAKeyThatMayOperate() {
+        String dated = Bodies.transfer("bank", "shop-b", "0.01", "%s")
+                .replaceFirst("[{]", "{\"metadata\":{\"date\":\"2019-01-01\"},");
+        Client writer = node.key(0, "write");
+
+        node.owner().post("/v1/transfers", dated.formatted("d-1")).expect(200);
+        writer.post("/v1/transfers", dated.formatted("d-2")).expect(200);
+        writer.post("/v1/transfers", dated.formatted("d-1")).expect(200);
+        node.owner().post("/v1/transfers", dated.formatted("d-2")).expect(200);
+        String back = "{\"from_account\":\"bank\",\"transaction_id\":\"d-3\",\"metadata\":{\"date\":\"2019-01-02\"}}";
+        node.owner().post("/v1/transfers/d-1/reverse", back).expect(200);
+
+        node.owner().get("/v1/transfers/d-1?from_account=bank").has("/value_date", "2019-01-01");
+        node.owner().get("/v1/transfers/d-2?from_account=bank").has("/value_date", "null");
+        node.owner().get("/v1/transfers/d-3?from_account=shop-b").has("/value_date", "2019-01-02");
+    }
+
+    @Test
     void aPrefixLimitsBothAccountsOfEveryMovement() {
         Client shop = node.key(0, "wallet:write:shop-", "wallet:read:shop-");
         String inside = Bodies.transfer("shop-a", "shop-b", "1.00", "p-1");

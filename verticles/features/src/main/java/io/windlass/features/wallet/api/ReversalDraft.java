@@ -155,7 +155,9 @@ final class ReversalDraft {
             return bad.why();
         }
         Transfer reversal = back(
-                transfer, ((Read.Good<Long>) units).value(), Note.of(request).reversing(Optional.of(reversed)));
+                transfer,
+                ((Read.Good<Long>) units).value(),
+                Note.ofTransfer(request, List.of()).reversing(Optional.of(reversed)));
         intent = Optional.of(GuardedRequest.of(
                 Catalog.of(request),
                 reversal,

@@ -176,13 +176,14 @@ final class TransferEndpoints {
                     "",
                     "a transfer with a value_date needs wallet:write as well as wallet:operate");
         }
-        Note written = Note.of(request);
+        String from = request.get(WalletFields.FROM);
+        String to = request.get(WalletFields.TO);
+        Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
         if (valueDate.isPresent() && !written.hasDetails()) {
             return Read.good(AwaitFormat.intent(request));
         }
         Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
-        String from = request.get(WalletFields.FROM);
-        return transfer(request, WalletFields.TRANSACTION_ID, from, request.get(WalletFields.TO))
+        return transfer(request, WalletFields.TRANSACTION_ID, from, to)
                 .then(plain -> Read.good(intent(request, plain.with(note))));
     }
 

@@ -3,11 +3,14 @@ package io.windlass.features.wallet.ledger;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Grant;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Differences;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -77,6 +80,22 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         return request.writes(FORMAT) ? note.dated(Optional.empty()) : note;
     }
 
+    /**
+     * The same for a single transfer. A sender who may set a value date can give it as {@code date}
+     * in the metadata, which is where a note without details has it.
+     *
+     * @param accounts those that the sender has to operate; empty for all
+     */
+    public static Note ofTransfer(Request request, List<String> accounts) {
+        Note note = of(request);
+        if (!note.metadata.texts().containsKey("date")) {
+            return note;
+        }
+        Note plain = new Note(note.description, note.metadata, Optional.empty());
+        boolean mayDate = request.principal().may(Grant.WALLET, Endpoint.Scope.OPERATE, accounts);
+        return mayDate && plain.valueDate().isPresent() ? plain : note;
+    }
+
     public boolean isEmpty() {
         return equals(NONE);
     }
@@ -116,7 +135,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     }
 
     /**
-     * The value date. Format 2 kept that of an imported transfer as {@code date} in the metadata.
+     * The value date. A note without details has it as {@code date} in the metadata.
      */
     public Optional<LocalDate> valueDate() {
         return details.isPresent()

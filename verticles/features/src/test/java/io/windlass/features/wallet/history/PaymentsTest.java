@@ -80,7 +80,7 @@ class PaymentsTest {
     }
 
     @Test
-    void onlyAValueDateMovesAnEntryOfTheJournal() {
+    void aValueDateOrADateInMetadataMovesAnEntryOfTheJournal() {
         Map<String, String> dated = Map.of("date", "2019-01-01");
         wallet.writeDetails(false);
         wallet.transfer("old", "bank", BUYER, "1.00", "metadata", dated);
@@ -89,11 +89,13 @@ class PaymentsTest {
                 JsonText.of(FormatFeature.TOO_NEW));
         wallet.writeDetails(true);
         wallet.transfer("new", "bank", BUYER, "1.00", "metadata", dated, "description", "rent");
-        wallet.transfer("dated", "bank", BUYER, "1.00", "value_date", "2020-02-02");
+        wallet.transfer("dated", "bank", BUYER, "1.00", "metadata", dated, "value_date", "2020-02-02");
         String journal = wallet.call("GET /v1/audit/journal", Map.of()).replaceAll("\\([0-9:]+\\) ", "");
-        has(journal, "2019-01-01 old  ; booked:2027", "2027-01-15 new | rent", "2020-02-02 dated  ; booked:2027");
+        has(journal, "2019-01-01 old  ; booked:2027", "2019-01-01 new | rent", "2020-02-02 dated  ; booked:2027");
         has(wallet.transfer("old", "bank", BUYER, "1.00", "metadata", dated, "value_date", "2019-01-01"), "SUCCEEDED");
-        has(wallet.transfer("dated", "bank", BUYER, "1.00", "value_date", "2020-02-03"), "'differs':['value_date']");
+        has(
+                wallet.transfer("dated", "bank", BUYER, "1.00", "metadata", dated, "value_date", "2020-02-03"),
+                "'differs':['value_date']");
     }
 
     @Test
