@@ -103,7 +103,7 @@ final class OverloadCommand implements Callable<Integer> {
 
     private static JsonTransfers funded(Vertx vertx, Subject subject, BenchAccounts accounts) {
         JsonTransfers transfers = new JsonTransfers(accounts, Skew.UNIFORM);
-        Funding.run(vertx, subject.address(), accounts, transfers);
+        Funding.run(vertx, subject, accounts, transfers);
         return transfers;
     }
 

@@ -18,6 +18,7 @@ import io.windlass.perf.bench.load.SingleScript;
 import io.windlass.perf.bench.load.Stretch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.SyncProbe;
+import io.windlass.perf.bench.load.TargetCredentials;
 import io.windlass.perf.bench.load.TargetOption;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,9 @@ final class TransfersCommand implements Callable<Integer> {
     @Mixin
     private TargetOption target;
 
+    @Mixin
+    private TargetCredentials credentials;
+
     @Option(names = "--protocol", paramLabel = "http|json-batch|binary", description = "${DEFAULT-VALUE}")
     private String protocol = "http";
 
@@ -66,14 +70,21 @@ final class TransfersCommand implements Callable<Integer> {
             description = "one: one account is a side of every transfer (${DEFAULT-VALUE})")
     private String skew = "uniform";
 
-    @Option(names = "--ids", paramLabel = "random|time", description = "UUIDs of version 4 or 7 (${DEFAULT-VALUE})")
+    @Option(
+            names = "--ids",
+            paramLabel = "random|time|text",
+            description = "UUIDs of version 4 or 7, or other texts (${DEFAULT-VALUE})")
     private String ids = "random";
+
+    @Option(names = "--description", description = "each transfer has one")
+    private boolean isDescribed;
 
     @Option(
             names = "--cross",
-            paramLabel = "0..1",
-            description = "the share of transfers between two partitions (${DEFAULT-VALUE})")
-    private double cross;
+            paramLabel = "0..1|random",
+            description =
+                    "the share of transfers between two partitions; random: that of random pairs (${DEFAULT-VALUE})")
+    private String cross = "0";
 
     @Option(names = "--strategy", paramLabel = "saga|tcc", description = "how those are done (${DEFAULT-VALUE})")
     private String strategy = Crossing.SAGA;
@@ -89,16 +100,21 @@ final class TransfersCommand implements Callable<Integer> {
         if (isTcc() && isBinary() && batch == 1) {
             throw new BenchException("--strategy tcc needs --batch 2 or more on the binary port");
         }
-        int count = partitions.orElse(cross > 0 ? PARTITIONS : 1);
-        return count == 1
-                ? target.measure(this::measure)
-                : target.measure(this::measure, "groups.money.partitions=" + count);
+        if (isBinary() && (isDescribed || ids.equalsIgnoreCase("text"))) {
+            throw new BenchException("--description and --ids text need --protocol http or json-batch");
+        }
+        int count = partitions.orElse(Crossing.of(cross, strategy, PARTITIONS).share() > 0 ? PARTITIONS : 1);
+        return target.measure(
+                this::measure,
+                () -> count == 1 ? Subject.at("") : Subject.at("", "groups.money.partitions=" + count),
+                credentials);
     }
 
     private Figures measure(Vertx vertx, Subject subject) {
         JsonObject money = subject.money();
+        Crossing crossing = Crossing.of(cross, strategy, money.getInteger("partitions"));
         long begin = System.nanoTime();
-        Funded funded = Funded.at(subject, vertx, accounts, skew, ids, new Crossing(cross, strategy));
+        Funded funded = Funded.at(subject, vertx, accounts, skew, ids, crossing);
         double setUpSeconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
         Meters before = Meters.of(subject);
         Stretch stretch = isBinary() ? binary(vertx, subject, funded) : http(vertx, subject, funded.transfers());
@@ -112,13 +128,13 @@ final class TransfersCommand implements Callable<Integer> {
             figures.micros("fdatasync_paced_p999_us", paced, 99.9);
         }
         stretch.addCostTo(figures);
-        figures.number("bytes_per_transfer", logged.bytesPerEvent() * eventsPerTransfer())
+        figures.number("bytes_per_transfer", logged.bytesPerEvent() * crossing.eventsPerTransfer())
                 .text("durability", money.getString("durability"))
                 .text("jdk", Runtime.version().toString())
                 .number("partitions", money.getInteger("partitions"))
-                .number("cross_share", cross)
+                .number("cross_share", crossing.share())
                 .text("strategy", strategy)
-                .number("transfers_per_frame", logged.eventsPerFrame() / eventsPerTransfer())
+                .number("transfers_per_frame", logged.eventsPerFrame() / crossing.eventsPerTransfer())
                 .text("protocol", protocol)
                 .number("batch", perRequest())
                 .number("accounts", accounts)
@@ -129,7 +145,7 @@ final class TransfersCommand implements Callable<Integer> {
 
     private Stretch http(Vertx vertx, Subject subject, JsonTransfers transfers) {
         Script script = script(transfers);
-        try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
+        try (Load line = Load.connect(vertx, subject, load.connections, load.inFlight)) {
             return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject::cpuSeconds);
         }
     }
@@ -150,13 +166,8 @@ final class TransfersCommand implements Callable<Integer> {
     }
 
     private Script script(JsonTransfers transfers) {
-        LongFunction<String> next = number -> transfers.next();
+        LongFunction<String> next = number -> isDescribed ? transfers.nextDescribed() : transfers.next();
         return isBatch() ? new BatchScript(next, batch, Long.MAX_VALUE) : new SingleScript(next, Long.MAX_VALUE);
-    }
-
-    /** A Saga logs three events, TC/C five. */
-    private double eventsPerTransfer() {
-        return 1 + cross * (isTcc() ? 4 : 2);
     }
 
     private boolean isTcc() {

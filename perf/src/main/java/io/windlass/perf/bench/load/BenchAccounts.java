@@ -11,11 +11,17 @@ import java.util.Locale;
  */
 public final class BenchAccounts {
     private final int partitions;
+    private final int tenant;
     private final List<String> customers = new ArrayList<>();
     private final List<String> houses = new ArrayList<>();
     private final int[] places;
 
     public BenchAccounts(String run, int count, int partitions) {
+        this(run, count, partitions, 0);
+    }
+
+    BenchAccounts(String run, int count, int partitions, int tenant) {
+        this.tenant = tenant;
         this.partitions = partitions;
         for (int i = 0; i < count; i++) {
             customers.add(String.format(Locale.ROOT, "bench-%s-%07d", run, i));
@@ -58,6 +64,6 @@ public final class BenchAccounts {
     }
 
     private int partition(String id) {
-        return Slots.partitionIndex(Slots.of(0, id), partitions);
+        return Slots.partitionIndex(Slots.of(tenant, id), partitions);
     }
 }

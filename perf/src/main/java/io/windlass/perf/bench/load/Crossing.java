@@ -20,6 +20,20 @@ public record Crossing(double share, String strategy) {
         }
     }
 
+    /** Reads {@code --cross}; {@code random} is the share that random pairs have on so many partitions. */
+    public static Crossing of(String share, String strategy, int partitions) {
+        try {
+            return new Crossing(share.equals("random") ? 1 - 1.0 / partitions : Double.parseDouble(share), strategy);
+        } catch (NumberFormatException e) {
+            throw new BenchException("--cross is " + share + ", it has to be 0 to 1, or random", e);
+        }
+    }
+
+    /** The mean of the events of a transfer: a Saga logs three, TC/C five. */
+    public double eventsPerTransfer() {
+        return 1 + share * (strategy.equals(TCC) ? 4 : 2);
+    }
+
     /** The effective share on a node with this number of partitions. */
     double shareOf(int partitions) {
         if (share > 0 && partitions < 2) {

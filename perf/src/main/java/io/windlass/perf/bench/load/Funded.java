@@ -29,15 +29,16 @@ public record Funded(BenchAccounts accounts, Pairs pairs, JsonTransfers transfer
     /** Opens and funds customers for a load with cross-partition transfers; blocks. */
     public static Funded at(Subject subject, Vertx vertx, int count, String skew, String ids, Crossing crossing) {
         int partitions = subject.money().getInteger("partitions");
-        Optional<String> key = subject.target().map(target -> target + " " + count);
+        int tenant = subject.tenant();
+        Optional<String> key = subject.target().map(target -> target + " " + tenant + " " + count);
         Optional<BenchAccounts> known = key.map(OPENED::get);
         String run = Long.toHexString(new SplittableRandom().nextLong() | Long.MIN_VALUE);
-        BenchAccounts opened = known.orElseGet(() -> new BenchAccounts(run.substring(8), count, partitions));
+        BenchAccounts opened = known.orElseGet(() -> new BenchAccounts(run.substring(8), count, partitions, tenant));
         Skew drawn = Skew.valueOf(skew.toUpperCase(Locale.ROOT));
         Pairs pairs = new Pairs(opened, drawn, crossing.shareOf(partitions));
         JsonTransfers transfers = new JsonTransfers(opened, pairs, Ids.of(ids), crossing.strategy());
         if (known.isEmpty()) {
-            Funding.run(vertx, subject.address(), opened, transfers);
+            Funding.run(vertx, subject, opened, transfers);
             key.ifPresent(one -> OPENED.put(one, opened));
         }
         return new Funded(opened, pairs, transfers);

@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
 import io.vertx.core.Vertx;
-import io.vertx.core.net.SocketAddress;
 import java.util.function.LongFunction;
 
 /** Opens the accounts of a run and gives every customer an initial balance. */
@@ -17,7 +16,7 @@ public final class Funding {
     private Funding() {}
 
     /** Blocks until done, or throws; a million accounts take half a minute. */
-    public static void run(Vertx vertx, SocketAddress node, BenchAccounts accounts, JsonTransfers transfers) {
+    public static void run(Vertx vertx, Subject node, BenchAccounts accounts, JsonTransfers transfers) {
         LongFunction<String> funding = number -> transfers.funding((int) number);
         Tally opening;
         try (Load load = Load.connect(vertx, node, CONNECTIONS, IN_FLIGHT)) {
@@ -29,7 +28,8 @@ public final class Funding {
         }
         if (opening.accepted() != accounts.count() + accounts.houses().size()
                 || funded.accepted() != accounts.count()) {
-            throw new BenchException("not all accounts could be opened and funded");
+            String hint = opening.accepted() == 0 ? ": does the node need a key with read+write+operate?" : "";
+            throw new BenchException("not all accounts could be opened and funded" + hint);
         }
     }
 }

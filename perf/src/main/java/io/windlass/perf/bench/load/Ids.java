@@ -14,27 +14,30 @@ public final class Ids {
 
     private final SplittableRandom random = new SplittableRandom();
     private final boolean isTime;
+    private final boolean isText;
     private long high;
     private long low;
 
-    private Ids(boolean isTime) {
+    private Ids(boolean isTime, boolean isText) {
+        this.isText = isText;
         this.isTime = isTime;
     }
 
     /**
      * The kind of ids that {@code --ids} names: {@code random} is version 4, {@code time} version
-     * 7.
+     * 7, and {@code text} a random text that is no UUID.
      */
     public static Ids of(String kind) {
         return switch (kind.toLowerCase(Locale.ROOT)) {
-            case "random" -> new Ids(false);
-            case "time" -> new Ids(true);
+            case "random" -> new Ids(false, false);
+            case "time" -> new Ids(true, false);
+            case "text" -> new Ids(false, true);
             default -> throw new BenchException("--ids is " + kind + "; see --help");
         };
     }
 
     public static Ids random() {
-        return new Ids(false);
+        return new Ids(false, false);
     }
 
     /** Generates the next id. */
@@ -52,6 +55,10 @@ public final class Ids {
 
     long low() {
         return low;
+    }
+
+    String text() {
+        return isText ? "order-" + Long.toHexString(low) : uuid().toString();
     }
 
     UUID uuid() {

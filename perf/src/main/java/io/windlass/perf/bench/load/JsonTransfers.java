@@ -27,6 +27,12 @@ public final class JsonTransfers {
         return transfer(accounts.customer(pairs.from()), accounts.customer(pairs.to()), SMALL);
     }
 
+    /** The same with a description, as a shop would write it. */
+    public String nextDescribed() {
+        String members = next().substring(1);
+        return "{\"description\":\"Invoice " + Long.toHexString(ids.low()) + ", thank you\"," + members;
+    }
+
     /** The transfer that funds a customer with more than it can spend in a run. */
     public String funding(int customer) {
         return transfer(accounts.houseOf(customer), accounts.customer(customer), FIRST_MONEY);
@@ -41,7 +47,7 @@ public final class JsonTransfers {
                 + "\",\"amount\":\""
                 + amount
                 + "\",\"currency\":\"USD\",\"transaction_id\":\""
-                + ids.uuid()
+                + ids.text()
                 + rest;
     }
 }

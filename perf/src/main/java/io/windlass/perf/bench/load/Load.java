@@ -3,7 +3,6 @@ package io.windlass.perf.bench.load;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,18 +15,28 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
     private final NetClient client;
 
     private final List<HttpLine> lines = new ArrayList<>();
+    private final TargetCredentials credentials;
     private Script script;
 
-    private Load(Vertx vertx) {
+    private Load(Vertx vertx, TargetCredentials credentials) {
+        this.credentials = credentials;
         this.drive = new Drive<>(vertx.getOrCreateContext());
-        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+        this.client = vertx.createNetClient(credentials.socketOptions());
     }
 
     /** Opens the connections; {@code inFlight} limits the concurrent requests on each. */
     public static Load connect(Vertx vertx, SocketAddress target, int connections, int inFlight) {
-        Load load = new Load(vertx);
-        Waits.on(load.drive.onLoop(() -> load.connectAll(target, connections, inFlight)));
-        return load;
+        return new Load(vertx, new TargetCredentials()).open(target, connections, inFlight);
+    }
+
+    /** The same with the key and TLS of the subject. */
+    public static Load connect(Vertx vertx, Subject subject, int connections, int inFlight) {
+        return new Load(vertx, subject.credentials()).open(subject.address(), connections, inFlight);
+    }
+
+    private Load open(SocketAddress target, int connections, int inFlight) {
+        Waits.on(drive.onLoop(() -> connectAll(target, connections, inFlight)));
+        return this;
     }
 
     /** Runs a script until it ends. */
@@ -46,7 +55,7 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
             @Override
             public void send(HttpLine line, long due) {
                 script = next;
-                line.send(next.next(), due);
+                line.send(credentials.authorize(next.next()), due);
             }
         };
         return drive.run(sender, pace, nanos);

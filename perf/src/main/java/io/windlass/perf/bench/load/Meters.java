@@ -1,31 +1,37 @@
 package io.windlass.perf.bench.load;
 
-/**
- * A node's counters at one moment.
- *
- * @param bytes the bytes written to the log
- * @param events the events in the log
- * @param frames the frames synced
- */
-public record Meters(double bytes, double events, double frames) {
+import java.util.function.ToDoubleFunction;
 
+/**
+ * The sums of the nodes' counters at one moment. Every replica counts the first two, and only leaders the others, so a
+ * quotient stays within its pair. It is NaN if the nodes have counted nothing.
+ *
+ * @param bytes the bytes written to the logs
+ * @param stored the events in the logs
+ * @param decided the events that leaders have committed
+ * @param frames the frames of those
+ */
+public record Meters(double bytes, double stored, double decided, double frames) {
     public static Meters of(Subject subject) {
+        ToDoubleFunction<String> sum = subject.meters();
         return new Meters(
-                subject.meter("windlass_log_bytes_total"),
-                subject.meter("windlass_events_total"),
-                subject.meter("windlass_frame_commit_seconds_count"));
+                sum.applyAsDouble("windlass_log_bytes_total"),
+                sum.applyAsDouble("windlass_position"),
+                sum.applyAsDouble("windlass_events_total"),
+                sum.applyAsDouble("windlass_frame_commit_seconds_count"));
     }
 
     /** The difference from an earlier moment. */
     public Meters since(Meters before) {
-        return new Meters(bytes - before.bytes, events - before.events, frames - before.frames);
+        return new Meters(
+                bytes - before.bytes, stored - before.stored, decided - before.decided, frames - before.frames);
     }
 
     public double bytesPerEvent() {
-        return bytes / Math.max(1, events);
+        return stored > 0 ? bytes / stored : Double.NaN;
     }
 
     public double eventsPerFrame() {
-        return events / Math.max(1, frames);
+        return frames > 0 ? decided / frames : Double.NaN;
     }
 }

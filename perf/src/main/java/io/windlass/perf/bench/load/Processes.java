@@ -1,6 +1,11 @@
 package io.windlass.perf.bench.load;
 
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,14 +59,20 @@ public final class Processes {
         }
     }
 
-    /** The id of the local process that listens on {@code port}, if it is visible to this user. */
-    static OptionalLong listeningOn(int port) {
+    /** The id of the local process that listens on {@code address}, if it is visible to this user. */
+    static OptionalLong listeningOn(SocketAddress address) {
         try {
+            InetAddress host = InetAddress.getByName(address.host());
+            if (!host.isLoopbackAddress() && NetworkInterface.getByInetAddress(host) == null) {
+                return OptionalLong.empty();
+            }
             for (String table : new String[] {"net/tcp", "net/tcp6"}) {
                 for (String line : Files.readAllLines(PROC.resolve(table))) {
                     String[] fields = line.strip().split("\\s+", -1);
-                    String suffix = String.format(Locale.ROOT, ":%04X", port);
-                    if (fields[LOCAL_ADDRESS].endsWith(suffix) && fields[STATE].equals(LISTENING)) {
+                    String suffix = String.format(Locale.ROOT, ":%04X", address.port());
+                    if (fields[LOCAL_ADDRESS].endsWith(suffix)
+                            && fields[STATE].equals(LISTENING)
+                            && covers(fields[LOCAL_ADDRESS], host)) {
                         return owner("socket:[" + fields[INODE] + "]");
                     }
                 }
@@ -70,6 +81,16 @@ public final class Processes {
         } catch (IOException e) {
             return OptionalLong.empty();
         }
+    }
+
+    /** Whether a socket is bound to the host, or to all. The table has words of 32 bits in the machine's order. */
+    private static boolean covers(String local, InetAddress host) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(local.indexOf(':') / 2).order(ByteOrder.nativeOrder());
+        for (int at = 0; bytes.hasRemaining(); at += 8) {
+            bytes.putInt(Integer.parseUnsignedInt(local, at, at + 8, 16));
+        }
+        InetAddress bound = InetAddress.getByAddress(bytes.array());
+        return bound.isAnyLocalAddress() || bound.equals(host);
     }
 
     private static OptionalLong owner(String socket) throws IOException {

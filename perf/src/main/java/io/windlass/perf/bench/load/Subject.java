@@ -4,9 +4,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.windlass.edge.client.ClientOptions;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -23,34 +23,38 @@ import java.util.stream.Stream;
 public final class Subject implements AutoCloseable {
     private final Scratch scratch;
     private final Optional<OwnProcess> own;
-    private final String host;
-    private final int port;
-    private final List<Integer> ports;
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final List<SocketAddress> nodes;
+    private final TargetCredentials credentials;
+    private final HttpClient client;
 
-    private Subject(Scratch scratch, Optional<OwnProcess> own, String addresses) {
-        this.scratch = scratch;
+    private Subject(
+            Supplier<Scratch> scratch, Optional<OwnProcess> own, String addresses, TargetCredentials credentials) {
         this.own = own;
-        this.host = addresses.replaceFirst(":\\d+(,.*)?$", "");
-        this.ports = Stream.of(addresses.split(",", -1))
-                .map(one -> Integer.valueOf(one.substring(one.lastIndexOf(':') + 1)))
-                .toList();
-        this.port = ports.get(0);
+        this.nodes = Stream.of(addresses.split(",", -1)).map(Subject::parse).toList();
+        this.credentials = credentials;
+        this.client = credentials.httpClient();
+        // Last, so that a wrong option leaves no directory behind.
+        this.scratch = scratch.get();
     }
 
-    /**
-     * The node at {@code host:port}, or a new one if the text is empty. Further nodes after commas
-     * get no requests, and count in {@link #cpuSeconds}.
-     */
+    /** The nodes at {@code host:port,...}, or a new one if the text is empty. */
     public static Subject at(String target, String... settings) {
-        if (target.isEmpty()) {
-            return own(directory -> OwnProcess.node(directory, List.of(), settings));
+        return target.isEmpty()
+                ? own(directory -> OwnProcess.node(directory, List.of(), settings))
+                : running(target, new TargetCredentials());
+    }
+
+    /** Nodes after the first get no load, and count in {@link #cpuSeconds} and {@link #meters}. */
+    static Subject running(String target, TargetCredentials credentials) {
+        return new Subject(Scratch::make, Optional.empty(), target, credentials);
+    }
+
+    private static SocketAddress parse(String node) {
+        if (!node.matches("[^/]+:\\d{1,5}")) {
+            throw new BenchException("--target is " + node + ", it has to be host:port");
         }
-        if (!target.matches("[^,]+:\\d{1,5}(,[^,]+:\\d{1,5})*")) {
-            throw new BenchException("--target is " + target + ", it has to be host:port");
-        }
-        return new Subject(Scratch.make(), Optional.empty(), target);
+        int colon = node.lastIndexOf(':');
+        return SocketAddress.inetSocketAddress(Integer.parseInt(node.substring(colon + 1)), node.substring(0, colon));
     }
 
     /** Starts a node that logs its safepoints in {@link #directory}. */
@@ -68,7 +72,8 @@ public final class Subject implements AutoCloseable {
         Scratch scratch = Scratch.make();
         try {
             OwnProcess server = start.apply(scratch.path());
-            return new Subject(scratch, Optional.of(server), "127.0.0.1:" + server.port());
+            return new Subject(
+                    () -> scratch, Optional.of(server), "127.0.0.1:" + server.port(), new TargetCredentials());
         } catch (BenchException e) {
             scratch.close();
             throw e;
@@ -84,13 +89,27 @@ public final class Subject implements AutoCloseable {
         return Long.parseLong(position.substring(position.indexOf(':') + 1));
     }
 
-    /** The address of a node that was already running; empty if the benchmark has started it. */
+    /** The sorted addresses of nodes that were already running; empty if the benchmark has started one. */
     Optional<String> target() {
-        return own.isPresent() ? Optional.empty() : Optional.of(host + ":" + port);
+        return own.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        nodes.stream().map(Object::toString).sorted().toList().toString());
     }
 
     public SocketAddress address() {
-        return SocketAddress.inetSocketAddress(port, host);
+        return nodes.get(0);
+    }
+
+    TargetCredentials credentials() {
+        return credentials;
+    }
+
+    /** The tenant of the key, on which the partitions of its accounts depend. */
+    int tenant() {
+        return credentials.hasKey()
+                ? new JsonObject(get("/v1/whoami")).getLong("tenant").intValue()
+                : 0;
     }
 
     /** The settings for its binary port. */
@@ -99,7 +118,7 @@ public final class Subject implements AutoCloseable {
         if (binaryPort == 0) {
             throw new BenchException("the node does not speak the binary protocol");
         }
-        return ClientOptions.at(host, binaryPort);
+        return credentials.binaryOptions(address().host(), binaryPort);
     }
 
     /** The directory for timing the disk; next to the data if the benchmark started the node. */
@@ -110,7 +129,7 @@ public final class Subject implements AutoCloseable {
     /** CPU seconds the nodes have used; nothing if one is not on this machine. */
     public Optional<Double> cpuSeconds() {
         Optional<Double> sum = Optional.of(0.0);
-        for (int one : ports) {
+        for (SocketAddress one : nodes) {
             sum = sum.flatMap(so -> process(one, Processes::cpuSeconds).map(more -> so + more));
         }
         return sum;
@@ -128,7 +147,7 @@ public final class Subject implements AutoCloseable {
                 .number("table_bytes_max", info.getJsonObject("limits").getLong("table_bytes"))
                 .text(
                         "resident_max_bytes",
-                        process(port, Processes::residentMaxBytes)
+                        process(address(), Processes::residentMaxBytes)
                                 .map(Object::toString)
                                 .orElse("unknown"));
     }
@@ -140,12 +159,18 @@ public final class Subject implements AutoCloseable {
 
     /** The sum of all series of a meter. */
     public double meter(String name) {
-        return series(name).sum();
+        return meters().applyAsDouble(name);
+    }
+
+    /** Reads the meters of all nodes once; the result gives the sum of the series of a name. */
+    ToDoubleFunction<String> meters() {
+        List<String> lines = scrape();
+        return name -> series(lines, name).sum();
     }
 
     /** The largest series of a meter. */
     public double meterMax(String name) {
-        return series(name).max().orElseThrow(() -> new BenchException("the node does not tell " + name));
+        return series(scrape(), name).max().orElseThrow(() -> new BenchException("the node does not tell " + name));
     }
 
     /** Counts the log lines that contain {@code text}, if the benchmark started the node. */
@@ -162,36 +187,42 @@ public final class Subject implements AutoCloseable {
         scratch.close();
     }
 
-    private DoubleStream series(String name) {
-        return get("/metrics")
-                .lines()
+    private List<String> scrape() {
+        return nodes.stream()
+                .flatMap(node -> fetch(node, "/metrics").body().lines())
+                .toList();
+    }
+
+    private static DoubleStream series(List<String> lines, String name) {
+        return lines.stream()
                 .filter(line -> line.startsWith(name + "{") || line.startsWith(name + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))));
     }
 
     private JsonObject info() {
-        return new JsonObject(get("/v1/info"));
+        HttpResponse<String> answer = fetch(address(), "/v1/info");
+        if (answer.statusCode() != 200) {
+            throw new BenchException("the node refuses GET /v1/info: " + answer.body());
+        }
+        return new JsonObject(answer.body());
     }
 
-    private <T> Optional<T> process(int at, LongFunction<T> question) {
+    private <T> Optional<T> process(SocketAddress at, LongFunction<T> question) {
         OptionalLong pid = own.isPresent() ? OptionalLong.of(own.get().pid()) : Processes.listeningOn(at);
         return pid.isPresent() ? Optional.of(question.apply(pid.getAsLong())) : Optional.empty();
     }
 
     /** The body of the answer to a GET. */
     public String get(String path) {
-        return send(request(path).GET()).body();
+        return fetch(address(), path).body();
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + path));
-    }
-
-    private HttpResponse<String> send(HttpRequest.Builder request) {
+    private HttpResponse<String> fetch(SocketAddress node, String path) {
         try {
-            return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return client.send(credentials.get(node, path), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
-            throw new BenchException("nothing answers plain HTTP at " + host + ":" + port + ": " + e, e);
+            String protocol = credentials.hasTls() ? "HTTPS" : "plain HTTP";
+            throw new BenchException("nothing answers " + protocol + " at " + node + ": " + e, e);
         } catch (InterruptedException e) {
             throw new BenchException("interrupted", e);
         }

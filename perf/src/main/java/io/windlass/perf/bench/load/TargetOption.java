@@ -10,9 +10,8 @@ public final class TargetOption {
     @Option(
             names = "--target",
             paramLabel = "host:port",
-            description = "a running server that needs no TLS and no key; without it one is started and"
-                    + " stopped. The processor time of further nodes, after commas,"
-                    + " counts too")
+            description = "a running server; without it one is started and stopped. The processor time and the"
+                    + " meters of further nodes, after commas, count too")
     private String target = "";
 
     /** Measures the node, prints the figures and returns the exit code. */
@@ -22,8 +21,17 @@ public final class TargetOption {
 
     /** Measures the target, or without one the server that {@code own} starts. */
     public int measure(BiFunction<Vertx, Subject, Figures> measurement, Supplier<Subject> own) {
+        return measure(measurement, own, new TargetCredentials());
+    }
+
+    /** The same for a target that may need a key or TLS. */
+    public int measure(
+            BiFunction<Vertx, Subject, Figures> measurement, Supplier<Subject> own, TargetCredentials credentials) {
+        if (target.isEmpty() && (credentials.hasKey() || credentials.hasTls())) {
+            throw new BenchException("--key and --cacert need a --target");
+        }
         Vertx vertx = Generator.vertx();
-        try (Subject subject = target.isEmpty() ? own.get() : Subject.at(target)) {
+        try (Subject subject = target.isEmpty() ? own.get() : Subject.running(target, credentials)) {
             measurement.apply(vertx, subject).print(System.out);
         } finally {
             Waits.on(vertx.close());
