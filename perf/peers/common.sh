@@ -59,12 +59,30 @@ package() {
     [[ -z $own ]] || rm -f "$policy"
 }
 
-# start_server NAME COMMAND...: waits for its line "ready http://HOST:PORT" in $work/NAME.log, and sets $address.
+# start_server NAME COMMAND...: starts a server, waits until it is ready, and sets $address.
 start_server() {
+    launch_server "$@"
+    await_server "$1"
+}
+
+# launch_server NAME COMMAND...: with its data in $work/NAME and its output in $work/NAME.log.
+launch_server() {
     WINDLASS_DATA_DIR=$work/$1 "${@:2}" > "$work/$1.log" 2>&1 &
     started+=($!)
+    echo $! > "$work/$1.pid"
+}
+
+# cpu_ticks PID...: the processor time of these processes and of their children, in hundredths of a second.
+cpu_ticks() {
+    { cat /proc/[0-9]*/stat 2> /dev/null || true; } | sed 's/(.*)/-/' | awk -v pids=" $* " '
+        index(pids, " " $1 " ") || index(pids, " " $4 " ") { sum += $14 + $15 + $16 + $17 }
+        END { print sum + 0 }'
+}
+
+# await_server NAME: waits for its line "ready http://HOST:PORT", and sets $address.
+await_server() {
     until grep -qs '^ready' "$work/$1.log"; do
-        kill -0 "${started[-1]}" 2> /dev/null || die "the server $1 does not start: $(tail -3 "$work/$1.log")"
+        kill -0 "$(< "$work/$1.pid")" 2> /dev/null || die "the server $1 does not start: $(tail -3 "$work/$1.log")"
         sleep 0.2
     done
     # shellcheck disable=SC2034 # The caller reads it.

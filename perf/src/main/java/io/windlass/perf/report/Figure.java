@@ -23,11 +23,16 @@ record Figure(String table, String part, String title, String key, String peer, 
 
     /** All rows but those of {@code scripts/bench against}. */
     static final List<Figure> ON_PAGE =
-            ALL.stream().filter(figure -> !figure.part().equals("against")).toList();
+            ALL.stream().filter(figure -> !figure.part().startsWith("against")).toList();
 
-    /** Whether the value is a time, of which less is better; the key ends with the unit. */
+    /** Whether the value is a cost, of which less is better; the key ends with the unit. */
     boolean isCost() {
-        return key.matches(".*_(us|ms|cpu_s_per_million)");
+        return key.matches(".*_(us|ms|percent|mb|cpu_s_per_million)");
+    }
+
+    /** The direction in which its ratio is better. */
+    String better() {
+        return isCost() ? "lower" : "higher";
     }
 
     private static List<Figure> read() {

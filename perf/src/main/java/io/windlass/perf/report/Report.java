@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 
 /**
  * Renders the outputs of the parts. {@code Report RAW --print PART} prints the rows of a part, and
- * exits with 1 if one is not measured. {@code Report RAW --write DIRECTORY} writes page and chart.
+ * exits with 1 if one is not measured. {@code Report RAW --write DIRECTORY} writes page and chart;
+ * a part without an output keeps what the page has of it.
  */
 public final class Report {
     private static final String HEAD = """
-            | what | Windlass | peer or limit | its value | ratio | spread | a better ratio is |
-            |---|---:|---|---:|---:|---:|---|
+            | what | Windlass | peer or limit | its value | ratio | spread | a better ratio is | commit |
+            |---|---:|---|---:|---:|---:|---|---|
             """;
     private static final String INTRODUCTION = """
             # Current figures
@@ -35,28 +36,31 @@ public final class Report {
             its host has withheld; it makes the rows of that part less certain.
 
             [Performance](../../server/src/main/resources/manual/performance.md) explains what the
-            figures depend on.
-
-            | run | |
-            |---|---|
+            figures depend on. [Runs](#runs) has the date, machine and peers of each part.
             """;
+    private static final List<String> RUN =
+            List.of("machine", "date", "commit", "rounds", "peers", "CPU steal", "failed");
 
     private static final double STEADY_SPREAD_MAX = 1.5;
 
     private final Path raw;
+    private final EarlierPage earlier;
 
-    Report(Path raw) {
+    Report(Path raw, String earlierPage) {
+        this.earlier = new EarlierPage(earlierPage);
         this.raw = raw;
     }
 
     /** Prints a part or writes the page. */
     public static void main(String[] arguments) throws IOException {
-        Report report = new Report(Path.of(arguments[0]));
         if (arguments[1].equals("--write")) {
-            Files.writeString(Path.of(arguments[2], "current.md"), report.page());
+            Path page = Path.of(arguments[2], "current.md");
+            Report report = new Report(Path.of(arguments[0]), Files.exists(page) ? Files.readString(page) : "");
+            Files.writeString(page, report.page());
             Files.writeString(Path.of(arguments[2], "current.svg"), report.chart());
             return;
         }
+        Report report = new Report(Path.of(arguments[0]), "");
         List<Figure> figures = Figure.ALL.stream()
                 .filter(figure -> figure.part().equals(arguments[2]))
                 .toList();
@@ -66,12 +70,6 @@ public final class Report {
 
     String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
-        for (String key : List.of("machine", "date", "commit", "rounds", "peers", "CPU steal", "failed")) {
-            String cell = texts(key).replace("|", "\\|").replace("<", "&lt;");
-            if (!cell.isEmpty()) {
-                page.append("| ").append(key).append(" | ").append(cell).append(" |\n");
-            }
-        }
         String table = "";
         for (Figure figure : Figure.ON_PAGE) {
             if (!figure.table().equals(table)) {
@@ -80,6 +78,11 @@ public final class Report {
             }
             page.append(row(figure));
         }
+        page.append("\n## Runs\n\n| part ")
+                .append(line(RUN))
+                .append("|---".repeat(RUN.size() + 1))
+                .append("|\n");
+        runs().map(Report::line).forEach(page::append);
         return page.toString();
     }
 
@@ -88,7 +91,9 @@ public final class Report {
         Figure.ON_PAGE.stream()
                 .filter(figure -> !figure.label().isEmpty())
                 .forEach(figure -> compare(figure).ifPresent(found -> chart.add(figure, found)));
-        return chart.svg(texts("machine"));
+        return chart.svg(runs().map(cells -> cells.get(1).replace("&lt;", "<"))
+                .distinct()
+                .collect(Collectors.joining("; ")));
     }
 
     /** Formats a value with three significant digits, since runs differ in the second already. */
@@ -98,31 +103,54 @@ public final class Report {
         return String.format(Locale.ROOT, "%,." + decimals + "f", rounded);
     }
 
-    /** The different values of a key in all parts; parts of several runs may have several. */
-    private String texts(String key) {
-        return Figure.ON_PAGE.stream()
-                .map(Figure::part)
-                .distinct()
-                .flatMap(part -> Rounds.read(raw, part).texts(key).stream())
-                .distinct()
-                .collect(Collectors.joining("; "));
+    /** The cells of each part that has been run: its name, then {@link #RUN}. */
+    private Stream<List<String>> runs() {
+        return Figure.ON_PAGE.stream().map(Figure::part).distinct().flatMap(part -> run(part).stream());
+    }
+
+    private Optional<List<String>> run(String part) {
+        if (isKept(part)) {
+            return earlier.run(part);
+        }
+        Stream<String> cells = RUN.stream().map(key -> cell(part, key));
+        return Optional.of(Stream.concat(Stream.of("`" + part + "`"), cells).toList());
+    }
+
+    private boolean isKept(String part) {
+        return Rounds.read(raw, part).lines().isEmpty();
+    }
+
+    private String cell(String part, String key) {
+        return String.join("; ", Rounds.read(raw, part).texts(key))
+                .replace("|", "\\|")
+                .replace("<", "&lt;");
     }
 
     private Optional<Comparison> compare(Figure figure) {
-        return Rounds.read(raw, figure.part()).compare(figure.key(), figure.peerKey());
+        return isKept(figure.part())
+                ? earlier.compare(figure)
+                : Rounds.read(raw, figure.part()).compare(figure.key(), figure.peerKey());
     }
 
     private String row(Figure figure) {
+        return line(earlier.row(figure).filter(cells -> isKept(figure.part())).orElseGet(() -> cells(figure)));
+    }
+
+    private List<String> cells(Figure figure) {
         Optional<Comparison> found = compare(figure);
-        return Stream.of(
-                        figure.title(),
-                        found.map(one -> shown(one.own())).orElse("not measured"),
-                        figure.peer(),
-                        found.map(one -> shown(one.peer())).orElse(""),
-                        found.map(one -> shown(one.ratio())).orElse(""),
-                        found.map(Report::spread).orElse(""),
-                        figure.isCost() ? "lower" : "higher")
-                .collect(Collectors.joining(" | ", "| ", " |\n"));
+        return List.of(
+                figure.title(),
+                found.map(one -> shown(one.own())).orElse("not measured"),
+                figure.peer(),
+                found.map(one -> shown(one.peer())).orElse(""),
+                found.map(one -> shown(one.ratio())).orElse(""),
+                found.map(Report::spread).orElse(""),
+                figure.better(),
+                cell(figure.part(), "commit"));
+    }
+
+    private static String line(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |\n";
     }
 
     private static String spread(Comparison found) {

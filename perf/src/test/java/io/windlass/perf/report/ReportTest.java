@@ -33,7 +33,6 @@ class ReportTest {
     void aNarrowSpreadHasNoMark() throws IOException {
         write("queue", consumed(1, "10", "10"), consumed(2, "15", "10"));
         assertRow("| 1.25 | 1.00 to 1.50 | higher |");
-        assertFalse(new Report(raw).page().contains("| failed |"));
     }
 
     @Test
@@ -51,20 +50,38 @@ class ReportTest {
     @Test
     void aFailedPartIsNotMeasuredAndTheOthersStay() throws IOException {
         write("queue", consumed(1, "10", "10"), "failed=queue:<a|b");
-        write("cluster", "round=1 three_server_cpu_s_per_million=6 one_server_cpu_s_per_million=2");
-        assertRow("| failed | queue:&lt;a\\|b |");
+        write("cluster", "round=1 own_server_cpu_s_per_million=6 postgres_server_cpu_s_per_million=2");
+        assertRow("| queue:&lt;a\\|b |");
         assertRow(CONSUMED + "not measured | Kafka |  |  |  | higher |");
-        assertRow("a million of them | 6.00 | one node | 2.00 | 3.00 | one round | lower |");
-        assertFalse(new Report(raw).chart().contains("Kafka"));
+        assertRow("| 6.00 | PostgreSQL, two standbys | 2.00 | 3.00 | one round | lower |");
+        assertFalse(new Report(raw, "").chart().contains("Kafka"));
     }
 
     @Test
-    void theMachineStandsOnceAndPartsOfTwoCommitsNameBoth() throws IOException {
-        write("wallet", "machine=m commit=a peers=PostgreSQL peers=Redis");
-        write("places", "machine=m commit=b peers=Redis");
-        assertRow("| machine | m |");
-        assertRow("| commit | a; b |");
-        assertRow("| peers | PostgreSQL; Redis |");
+    void aPartWithoutOutputKeepsItsRowsBarsAndCommit() throws IOException {
+        write("queue", "machine=m commit=a peers=K peers=L", consumed(1, "1000", "500"), consumed(2, "4000", "1000"));
+        write("places", "machine=m commit=a round=1 quadtree_500m_us=100 redis_500m_us=400");
+        String earlier = new Report(raw, "").page();
+        write("places", "machine=n commit=b round=1 quadtree_500m_us=200 redis_500m_us=400");
+        assertRow("| 2.00 to 4.00, unsteady | higher | a |");
+        assertRow("| 0.500 | one round | lower | b |");
+        assertRow("| `queue` | m |  | a |  | K; L |");
+        String page = new Report(raw, "").page();
+        String chart = new Report(raw, "").chart();
+
+        Files.delete(raw.resolve("queue.txt"));
+        assertEquals(page, new Report(raw, earlier).page());
+        assertEquals(chart, new Report(raw, earlier).chart());
+    }
+
+    @Test
+    void noRowOfThePageCanBeTakenForAnother() {
+        assertEquals(
+                Figure.ON_PAGE.size(),
+                Figure.ON_PAGE.stream()
+                        .map(one -> List.of(one.title(), one.peer(), one.better()))
+                        .distinct()
+                        .count());
     }
 
     @Test
@@ -99,15 +116,15 @@ class ReportTest {
     }
 
     private void assertRow(String row) {
-        String page = new Report(raw).page();
-        assertTrue(page.contains(row + "\n"), page);
+        String page = new Report(raw, "").page();
+        assertTrue(page.contains(row), page);
     }
 
     /** The class, left edge, width and number of a peer's bar. */
     private String bar(String peer) throws XPathExpressionException {
         String path = "concat(G/rect/@class, ' ', G/rect/@x, ' ', G/rect/@width, ' ', G/text[3])"
                 .replace("G/", "//g[text='" + peer + "']/");
-        String svg = new Report(raw).chart().replaceFirst(" xmlns=\"[^\"]*\"", "");
+        String svg = new Report(raw, "").chart().replaceFirst(" xmlns=\"[^\"]*\"", "");
         return XPathFactory.newInstance().newXPath().evaluate(path, new InputSource(new StringReader(svg)));
     }
 }
