@@ -20,6 +20,7 @@ final class Network {
     private final Map<String, NodeUnderTest> nodes = new HashMap<>();
     private final Map<String, Way> ways = new HashMap<>();
     private final Map<String, End> ends = new HashMap<>();
+    private long sent;
 
     /**
      * The latency and loss of the network, drawn from a seed.
@@ -68,6 +69,11 @@ final class Network {
         }
     }
 
+    /** The messages that replicas have sent. */
+    long sent() {
+        return sent;
+    }
+
     /** Removes all network faults. */
     void heal() {
         ways.values().forEach(Way::heal);
@@ -92,6 +98,7 @@ final class Network {
         @Override
         public void send(String target, List<byte[]> message) {
             if (isCurrent() && !target.equals(node)) {
+                sent++;
                 way(node, target).send(nodes.get(target).pace(), () -> arrive(target, message));
             }
         }

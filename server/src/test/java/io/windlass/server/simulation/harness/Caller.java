@@ -46,6 +46,15 @@ public final class Caller {
                 then);
     }
 
+    /** The same, but never as during an upgrade. */
+    public void askUpgraded(Feature<?> feature, Call call, Consumer<Answer> then) {
+        ask(
+                (lives, onReply) -> new Door<>(feature, lives, lives)
+                        .upgraded()
+                        .call(lives.get(0).shared(), call, onReply),
+                then);
+    }
+
     /** The same for a plan, which every attempt begins anew. */
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Answer> then) {
         ask((lives, onReply) -> new Door<>(feature, lives, lives).run(plan, onReply), then);

@@ -19,6 +19,7 @@ import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.rule.Command;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The simulated edge: parses a call as its endpoint declares, and passes it to its partition. A
@@ -39,6 +41,7 @@ final class Door<S> {
     private final List<? extends Alignment.Post> deciders;
     private final PackedDoor<S> packed;
     private final Map<String, Endpoint<S>> endpoints = new HashMap<>();
+    private UnaryOperator<Command<S>> format = Upgrading::sometimes;
 
     /**
      * @param lives the partitions here
@@ -52,6 +55,12 @@ final class Door<S> {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             endpoints.put(endpoint.method() + " " + endpoint.path(), endpoint);
         }
+    }
+
+    /** Makes every command log the newest format. */
+    Door<S> upgraded() {
+        format = UnaryOperator.identity();
+        return this;
     }
 
     /** Aligns the shared tables of all partitions. */
@@ -82,7 +91,7 @@ final class Door<S> {
                     intent.route().target() == Route.Target.SHARED ? reply -> everywhere(reply, onReply) : onReply;
             deliver(
                     intent.route(),
-                    partition -> partition.submit(feature, Upgrading.sometimes(intent.command()), then),
+                    partition -> partition.submit(feature, format.apply(intent.command()), then),
                     onReply);
         } else if (endpoint.verb() instanceof Verb.Run<S> planned) {
             run(good(planned.reader().read(request), call), onReply);

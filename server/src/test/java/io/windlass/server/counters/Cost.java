@@ -1,0 +1,59 @@
+package io.windlass.server.counters;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Locale;
+
+/** What each operation costs today, and by how many percent it may cost more. A gain lowers its value here. */
+enum Cost {
+    // Bytes that all threads of a default node allocate for one operation.
+    BINARY_TRANSFER_ALLOCATED(1_010, 15),
+    JSON_TRANSFER_ALLOCATED(2_340, 15),
+    DESCRIBED_TRANSFER_ALLOCATED(7_830, 15),
+    SINGLE_TRANSFER_ALLOCATED(19_200, 15),
+    ZINCRBY_ALLOCATED(5_620, 15),
+    STREAMED_EVENT_ALLOCATED(6_990, 15),
+
+    // The log of a node, without the headers of frames.
+    LOCAL_TRANSFER_LOG_BYTES(96, 1),
+    SAGA_LOG_BYTES(528, 1),
+    PAYMENT_LOG_BYTES(2_140, 3),
+    PAYMENT_EVENTS(12, 3),
+
+    // Three simulated nodes together: a frame of one transfer.
+    FRAME_MESSAGES(7.87, 5),
+    FRAME_WRITES(6, 5),
+    FRAME_SYNCS(3, 5),
+    SLOW_FOLLOWER_BYTES_READ(46_100, 15),
+
+    // The same: a transfer between random accounts, from 64 clients.
+    ONE_PARTITION_MESSAGES(0.243, 10),
+    ONE_PARTITION_WRITES(0.189, 10),
+    ONE_PARTITION_SYNCS(0.095, 10),
+    TWELVE_PARTITIONS_MESSAGES(7.23, 10),
+    TWELVE_PARTITIONS_WRITES(5.62, 10),
+    TWELVE_PARTITIONS_SYNCS(2.81, 10),
+
+    // The same: an idle second with 12 partitions. The allocated bytes include the simulator's own.
+    IDLE_MESSAGES(552, 10),
+    IDLE_WRITES(0, 10),
+    IDLE_SYNCS(0, 10),
+    IDLE_BYTES_READ(0, 15),
+    IDLE_ALLOCATED(3_200_000, 15);
+
+    private final double today;
+    private final int marginPercent;
+
+    Cost(double today, int marginPercent) {
+        this.today = today;
+        this.marginPercent = marginPercent;
+    }
+
+    /** Fails above the margin, and below half: then the value guards nothing, or the counter misses the work. */
+    void check(double counted) {
+        String found = String.format(Locale.ROOT, "Cost.%s is %s, counted %.3f", this, today, counted);
+        System.out.println(found);
+        assertTrue(counted <= today * (100 + marginPercent) / 100, found + ": over " + marginPercent + "% more");
+        assertTrue(counted >= today / 2, found + ": lower it");
+    }
+}
