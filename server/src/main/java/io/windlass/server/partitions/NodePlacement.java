@@ -6,7 +6,6 @@ import io.windlass.edge.cluster.PeerLink;
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.edge.node.hosting.NodeResources;
-import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.PlacementAgent;
 import io.windlass.kernel.ports.Loop;
@@ -77,14 +76,12 @@ public final class NodePlacement {
     }
 
     Future<Void> start(Partitions partitions) {
-        LoopVerticle thread = new LoopVerticle(Pinning.off());
+        LoopVerticle thread = new LoopVerticle("placement");
         Promise<Void> started = Promise.promise();
-        return maker.vertx()
-                .deployVerticle(thread, LoopVerticle.oneThread("placement"))
-                .compose(done -> {
-                    thread.loop().execute(() -> start(thread.loop(), partitions, started));
-                    return started.future();
-                });
+        return maker.vertx().deployVerticle(thread).compose(done -> {
+            thread.execute(() -> start(thread, partitions, started));
+            return started.future();
+        });
     }
 
     /** The agent, once it has started. */

@@ -75,7 +75,6 @@ public record Replicas(
         meters.watchSpace(() -> settings.limits().stateNow().tableBytes());
         return new HostedPartition(
                 vertx,
-                machine,
                 partition,
                 settings,
                 new Stalls(registry, number),

@@ -5,10 +5,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.LoopVerticle;
-import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.Pinning;
 import io.windlass.edge.node.hosting.Stalls;
 import io.windlass.kernel.raft.RaftConsensus;
 import java.time.Duration;
@@ -28,8 +26,8 @@ public final class HostedPartition {
     private final int number;
     private final LoopVerticle raft;
     private final Stalls stalls;
-    private final LoopVerticle reader = new LoopVerticle(Pinning.off());
-    private final LoopVerticle history = new LoopVerticle(Pinning.off());
+    private final LoopVerticle reader;
+    private final LoopVerticle history;
     private final PartitionVerticle partition;
     private final PartitionWatch watch;
     private final PreferredLeader preference;
@@ -41,7 +39,6 @@ public final class HostedPartition {
     /** Creates a replica of {@code partition} without deploying it. */
     public HostedPartition(
             Vertx vertx,
-            NodeResources machine,
             PartitionVerticle partition,
             PartitionSettings settings,
             Stalls stalls,
@@ -49,7 +46,9 @@ public final class HostedPartition {
             PreferredLeader preference) {
         this.vertx = vertx;
         this.number = settings.number();
-        this.raft = new LoopVerticle(machine.pinning());
+        this.raft = new LoopVerticle("raft-" + number);
+        this.reader = new LoopVerticle("reader-" + number);
+        this.history = new LoopVerticle("history-" + number);
         this.stalls = stalls;
         this.partition = partition;
         this.settings = settings;
@@ -70,10 +69,7 @@ public final class HostedPartition {
     /** Begins recovery. */
     Future<Void> deploy() {
         watch.show(lag);
-        return deployLoop(raft, "raft-" + number)
-                .compose(done -> deployLoop(stalls, "raft-" + number))
-                .compose(done -> deployLoop(reader, "reader-" + number))
-                .compose(done -> deployLoop(history, "history-" + number))
+        return Future.all(deployLoop(raft), deployLoop(reader), deployLoop(history))
                 .compose(done -> partition.attach(
                         new PartitionVerticle.Replica(raft, reader, history, settings, watch, RaftConsensus::new)));
     }
@@ -86,7 +82,7 @@ public final class HostedPartition {
                     catchUp(caughtUp);
                     return caughtUp.future();
                 })
-                .onSuccess(done -> stalls.begin());
+                .onSuccess(done -> stalls.watch(raft));
     }
 
     /**
@@ -153,7 +149,7 @@ public final class HostedPartition {
     }
 
     /** When the node stops, the threads outlive the replica until Vert.x itself is closed. */
-    private Future<String> deployLoop(Deployable loop, String name) {
-        return vertx.deployVerticle(loop, LoopVerticle.oneThread(name)).onSuccess(threads::add);
+    private Future<String> deployLoop(Deployable loop) {
+        return vertx.deployVerticle(loop).onSuccess(threads::add);
     }
 }

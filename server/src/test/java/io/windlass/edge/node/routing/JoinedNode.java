@@ -130,12 +130,10 @@ final class JoinedNode implements AutoCloseable {
                 new LogSettings("partitions/" + number, number, SEGMENT_BYTES, SEGMENT_BYTES / 4, SEGMENT_BYTES);
         Limits usual = Limits.DEFAULT;
         Limits limits = new Limits(COMMANDS_MAX, FRAME_EVENTS, SEGMENT_BYTES / 16, 2, waitNanos, usual.state());
-        LoopVerticle raft = new LoopVerticle(Pinning.off());
-        LoopVerticle reader = new LoopVerticle(Pinning.off());
-        vertx.deployVerticle(raft, LoopVerticle.oneThread(name + "-raft-" + number))
-                .await();
-        vertx.deployVerticle(reader, LoopVerticle.oneThread(name + "-reader-" + number))
-                .await();
+        LoopVerticle raft = new LoopVerticle(name + "-raft-" + number);
+        LoopVerticle reader = new LoopVerticle(name + "-reader-" + number);
+        vertx.deployVerticle(raft).await();
+        vertx.deployVerticle(reader).await();
         PartitionVerticle partition = new PartitionVerticle(
                 new NodeResources(
                         disk,

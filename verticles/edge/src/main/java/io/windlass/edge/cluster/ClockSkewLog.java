@@ -1,6 +1,6 @@
 package io.windlass.edge.cluster;
 
-import io.windlass.kernel.raft.ClockOffsets;
+import io.windlass.kernel.ports.ClockOffsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;

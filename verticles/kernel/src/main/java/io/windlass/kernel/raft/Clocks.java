@@ -2,6 +2,7 @@ package io.windlass.kernel.raft;
 
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.Clock;
+import io.windlass.kernel.ports.ClockOffsets;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.Envelope.Kind;
 import java.util.HashMap;

@@ -96,7 +96,7 @@ final class FrameMachine implements StateMachine, InternalCommitAware {
             if (valid) {
                 deliver(operation, header);
             }
-            operation.release();
+            tail.applied(operation);
         }
         leadership.committed(header.term(), operation);
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The operation of a Raft entry: a frame, by reference once it is on disk.
  *
- * <p>The library keeps entries until its next snapshot, so the bytes are released after commit.
+ * <p>The library keeps entries until its next snapshot, so the bytes are released once the followers have them.
  */
 final class FrameOperation {
     private final Kind kind;

@@ -23,6 +23,7 @@ final class MemberTransport implements Transport {
     private final MessageWriter writer;
     private final Supply supply;
     private final Appends appends;
+    private final EmptyAppends emptyAppends;
     private final Clocks clocks;
     private final SilentLeader silentLeader;
     private final Consumer<Throwable> onError;
@@ -37,6 +38,7 @@ final class MemberTransport implements Transport {
             MessageWriter writer,
             Supply supply,
             Appends appends,
+            EmptyAppends emptyAppends,
             Clocks clocks,
             SilentLeader silentLeader,
             Consumer<Throwable> onError) {
@@ -44,6 +46,7 @@ final class MemberTransport implements Transport {
         this.writer = writer;
         this.supply = supply;
         this.appends = appends;
+        this.emptyAppends = emptyAppends;
         this.clocks = clocks;
         this.silentLeader = silentLeader;
         this.onError = onError;
@@ -58,6 +61,10 @@ final class MemberTransport implements Transport {
             return;
         }
         String receiver = target.getId().toString();
+        emptyAppends.pass(receiver, message, () -> write(receiver, message));
+    }
+
+    private void write(String receiver, RaftMessage message) {
         try {
             if (message instanceof InstallSnapshotRequest snapshot) {
                 supply.sendInsteadOf(snapshot, receiver);

@@ -41,7 +41,6 @@ import java.util.function.LongSupplier;
  * <p>Used on the Raft loop.
  */
 final class Membership {
-    private static final long PERIOD_NANOS = 100_000_000L;
 
     /** The maximum lag, in entries, at which a learner is promoted. */
     private static final int LACKING_MAX = 100;
@@ -91,7 +90,7 @@ final class Membership {
                     .toBytes();
             settings.others().forEach(name -> link.send(name, List.of(message)));
         }
-        tasks.after(PERIOD_NANOS, () -> ask(node));
+        tasks.atNextTick(() -> ask(node));
     }
 
     /** Reports a change of leadership at once. Called after each batch of tasks. */

@@ -24,6 +24,7 @@ final class Notices {
     private List<Consumer<Listener>> waiting = new ArrayList<>();
     private long weight;
     private long open;
+    private boolean isDelivering;
 
     /**
      * @param segmentBytes the size of a log segment, which also caps the backlog
@@ -61,6 +62,11 @@ final class Notices {
         waiting.add(notice);
     }
 
+    /** Whether the partition is handling a notice, such as a commit. Called on the partition's loop. */
+    boolean isDelivering() {
+        return isDelivering;
+    }
+
     /** Delivers the collected notices. */
     void deliver() {
         long bytes = weight;
@@ -88,7 +94,9 @@ final class Notices {
         }
         waiting = new ArrayList<>();
         partitionLoop.execute(() -> {
+            isDelivering = true;
             batch.forEach(notice -> notice.accept(listener));
+            isDelivering = false;
             behind.run();
         });
     }

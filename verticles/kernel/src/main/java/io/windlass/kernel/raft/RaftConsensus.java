@@ -78,7 +78,8 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void propose(int term, Proposal events) {
-        tasks.enter(() -> replica.ifPresent(running -> running.propose(term, events)));
+        boolean hasQueued = notices.isDelivering();
+        tasks.enter(() -> replica.ifPresent(running -> running.propose(term, events, hasQueued)));
     }
 
     @Override

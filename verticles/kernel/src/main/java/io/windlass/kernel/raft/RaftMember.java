@@ -44,6 +44,7 @@ final class RaftMember {
     private final SilentLeader silentLeader;
     private final LaterTerm laterTerm;
     private final Laggards laggards;
+    private final EmptyAppends emptyAppends;
     private final Consumer<Throwable> onError;
     private final MessageReader reader;
     private FrameMachine machine;
@@ -84,6 +85,7 @@ final class RaftMember {
         this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, this::resume);
         this.digests = library.digests(store.saved().member());
         this.laggards = new Laggards(library.world().clock());
+        this.emptyAppends = new EmptyAppends(library.tasks());
         this.laterTerm = new LaterTerm(library.group());
         this.silentLeader = library.silentLeader(leadership, this::startAgain);
     }
@@ -97,8 +99,8 @@ final class RaftMember {
         writer = new MessageWriter(tail);
         supply = new Supply(record.member(), feed, tail, writer, library, this::appliedIndex, this::isVoter);
         majority = new Majority();
-        MemberTransport transport =
-                new MemberTransport(library.link(), writer, supply, appends, clocks, silentLeader, onError);
+        MemberTransport transport = new MemberTransport(
+                library.link(), writer, supply, appends, emptyAppends, clocks, silentLeader, onError);
         node = library.node(
                 record, tail.entries(record.founders().index()), machine, store, transport, leadership::heard);
         RaftConsensus.watch(node.start(), onError);
@@ -134,7 +136,8 @@ final class RaftMember {
     }
 
     /** Appends a frame, unless a notice that the partition lost leadership is on its way. */
-    void propose(int term, Proposal events) {
+    void propose(int term, Proposal events, boolean hasQueued) {
+        emptyAppends.proposed(hasQueued);
         if (leadership.takesProposals()) {
             append(FrameOperation.events(term, events));
         }
@@ -168,10 +171,11 @@ final class RaftMember {
         handOver.begin(node, to);
     }
 
-    /** Releases waiting readers. Called after each batch of tasks. */
+    /** Releases waiting readers and frames. Called after each batch of tasks. */
     void look() {
         confirmations.applied(machine.appliedIndex());
         membership.look(node);
+        tail.releaseUntil(lackedIndex());
     }
 
     /** See {@link io.windlass.kernel.ports.Consensus#lackedIndex}. */

@@ -1,6 +1,7 @@
 package io.windlass.kernel.raft;
 
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.HeartbeatTask;
 import io.windlass.kernel.ports.Loop;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,11 @@ final class RaftTasks implements RaftNodeExecutor {
         loop.schedule(() -> run(action), nanos);
     }
 
+    /** Like {@link #enter}, with the next heartbeat. */
+    void atNextTick(Runnable action) {
+        after(loop.nanosToTick(), action);
+    }
+
     /** Discards all queued and future tasks. */
     void stop() {
         stopped = true;
@@ -48,7 +54,7 @@ final class RaftTasks implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        loop.schedule(() -> run(task), unit.toNanos(delay) / ScaledClock.FACTOR);
+        after(task instanceof HeartbeatTask ? loop.nanosToTick() : unit.toNanos(delay) / ScaledClock.FACTOR, task);
     }
 
     private void run(Runnable action) {

@@ -11,7 +11,6 @@ import io.windlass.kernel.ports.Clock;
  * <p>Used on the Raft loop.
  */
 final class SilentLeader {
-    private static final long PERIOD_NANOS = 100_000_000L;
 
     private final Clock clock;
     private final RaftTasks tasks;
@@ -57,6 +56,6 @@ final class SilentLeader {
             heardTerm = 0;
             onSilence.run();
         }
-        tasks.after(PERIOD_NANOS, this::watch);
+        tasks.atNextTick(this::watch);
     }
 }

@@ -4,6 +4,7 @@ import io.microraft.model.log.LogEntry;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.ports.FrameLocation;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,10 +17,17 @@ import java.util.function.BiConsumer;
  * <p>Used on the Raft loop.
  */
 final class Tail {
+    /** The bounds of the applied frames that stay in memory for a follower; it gets older ones from the disk. */
+    private static final int KEPT_FRAMES_MAX = 64;
+
+    private static final int KEPT_BYTES_MAX = 2 << 20;
+
     private final LogReader reader;
+    private final ArrayDeque<FrameOperation> kept = new ArrayDeque<>();
     private final TreeMap<Long, FrameOperation> frames = new TreeMap<>();
     private long durableIndex;
     private long truncations;
+    private long keptBytes;
 
     Tail(LogReader reader) {
         this.reader = reader;
@@ -46,6 +54,23 @@ final class Tail {
     void forgetUntil(long index) throws IOException {
         frames.headMap(index, true).clear();
         reader.close();
+    }
+
+    /** Keeps the payload of an applied frame until {@link #releaseUntil}. */
+    void applied(FrameOperation frame) {
+        kept.add(frame);
+        keptBytes += frame.header().length();
+    }
+
+    /** Releases the payloads of the applied frames up to {@code index}, and the oldest beyond the bounds. */
+    void releaseUntil(long index) {
+        while (!kept.isEmpty()
+                && (kept.element().header().index() <= index
+                        || kept.size() > KEPT_FRAMES_MAX
+                        || keptBytes > KEPT_BYTES_MAX)) {
+            keptBytes -= kept.element().header().length();
+            kept.remove().release();
+        }
     }
 
     /** Recovery has found the log up to here. */

@@ -1,10 +1,11 @@
 package io.windlass.edge.node.hosting;
 
 import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import io.windlass.kernel.ports.Loop;
 import java.util.concurrent.TimeUnit;
 
-/** A Vert.x context as a loop: an event loop, or a worker with one thread. */
+/** A Vert.x context as a loop. */
 public final class ContextLoop implements Loop {
     private final Context context;
 
@@ -21,6 +22,10 @@ public final class ContextLoop implements Loop {
     @Override
     public void schedule(Runnable task, long delayNanos) {
         long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(delayNanos));
-        context.runOnContext(nothing -> context.owner().setTimer(millis, timer -> task.run()));
+        if (context.equals(Vertx.currentContext())) {
+            context.owner().setTimer(millis, timer -> task.run());
+        } else {
+            context.runOnContext(nothing -> schedule(task, delayNanos));
+        }
     }
 }

@@ -1,46 +1,66 @@
 package io.windlass.edge.node.hosting;
 
-import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
-import io.vertx.core.ThreadingModel;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.windlass.kernel.ports.Loop;
-import java.util.Optional;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** A single-threaded worker verticle, whose tasks may block on the disk and still run in order. */
-public final class LoopVerticle extends VerticleBase {
-    private final Pinning pinning;
-    private Optional<WorkerLoop> loop = Optional.empty();
+/**
+ * A verticle with one thread of its own, whose tasks may block on the disk and still run in order. The thread keeps its
+ * own timers: those of a Vert.x worker fire on an event loop, which costs two more wake-ups and may be busy.
+ */
+public final class LoopVerticle extends VerticleBase implements Loop {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopVerticle.class);
 
-    /** Creates a worker whose thread {@code pinning} may bind to a processor. */
-    public LoopVerticle(Pinning pinning) {
+    /** All threads of a process tick together, so that their heartbeats share writes to the sockets. */
+    private static final long FIRST_TICK_NANOS = System.nanoTime();
+
+    private final ScheduledThreadPoolExecutor thread;
+
+    /** A loop whose thread has this name. It ignores tasks once it is undeployed. */
+    public LoopVerticle(String name) {
         super();
-        this.pinning = pinning;
-    }
-
-    /** The options of a worker with a thread of its own. */
-    public static DeploymentOptions oneThread(String name) {
-        return new DeploymentOptions()
-                .setThreadingModel(ThreadingModel.WORKER)
-                .setWorkerPoolName(name)
-                .setWorkerPoolSize(1);
-    }
-
-    @Override
-    public Future<?> start() {
-        pinning.bind();
-        loop = Optional.of(new WorkerLoop(context));
-        return Future.succeededFuture();
+        thread = new ScheduledThreadPoolExecutor(
+                1, work -> new Thread(work, name), new ThreadPoolExecutor.DiscardPolicy());
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     @Override
     public Future<?> stop() {
-        loop.ifPresent(WorkerLoop::stop);
-        return Future.succeededFuture();
+        Promise<Void> drained = Promise.promise();
+        execute(() -> {
+            thread.shutdown();
+            thread.getQueue().clear();
+            context.runOnContext(drained::complete);
+        });
+        return drained.future();
     }
 
-    /** Its thread, once it is deployed. */
-    public Loop loop() {
-        return loop.orElseThrow();
+    @Override
+    public void execute(Runnable task) {
+        schedule(task, 0);
+    }
+
+    @Override
+    public void schedule(Runnable task, long delayNanos) {
+        var unused = thread.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public long nanosToTick() {
+        return TICK_NANOS - (System.nanoTime() - FIRST_TICK_NANOS) % TICK_NANOS;
+    }
+
+    private static void run(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error bug) {
+            LOG.error("a task has failed", bug);
+        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * One partition on its event loop. Every node has one for every partition, as long as it runs; the
  * replica in it comes and goes with the placement. A replica's Raft member, its snapshots and the
- * reading of its log have a worker thread each.
+ * reading of its log have a thread each.
  */
 public final class PartitionVerticle extends VerticleBase {
     private final NodeResources machine;
@@ -162,11 +162,7 @@ public final class PartitionVerticle extends VerticleBase {
         PartitionRun next = new PartitionRun(
                 machine,
                 own.settings(),
-                new PartitionRun.Loops(
-                        new ContextLoop(context),
-                        own.raft().loop(),
-                        own.reader().loop(),
-                        own.history().loop()),
+                new PartitionRun.Loops(new ContextLoop(context), own.raft(), own.reader(), own.history()),
                 new PartitionRun.Lasting(
                         leadership, gate, watches, own.observer(), partition -> onCommit.accept(partition)),
                 own.member());

@@ -42,6 +42,11 @@ final class RunLoop implements Loop {
         }
     }
 
+    @Override
+    public long nanosToTick() {
+        return loop.nanosToTick();
+    }
+
     /** Drops the scheduled tasks and ignores further scheduling. */
     void end() {
         hasEnded = true;

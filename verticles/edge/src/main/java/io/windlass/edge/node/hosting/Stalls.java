@@ -2,45 +2,38 @@ package io.windlass.edge.node.hosting;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
-import java.util.concurrent.TimeUnit;
+import io.windlass.kernel.ports.Loop;
 
 /**
- * Counts stalls of three heartbeats or longer on the thread that it is deployed on. On a Raft
- * thread, such a stall can trigger an election; causes include the disk, garbage collection and CPU
+ * Counts stalls of three heartbeats or longer on a Raft thread.
+ * Such a stall can trigger an election; causes include the disk, garbage collection and CPU
  * contention. Startup is excluded, because recovery keeps the thread busy.
  */
-public final class Stalls extends VerticleBase {
-    private static final long PERIOD_MILLIS = 100;
-    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(3 * PERIOD_MILLIS);
+public final class Stalls {
+    private static final long STALL_NANOS = 3 * Loop.TICK_NANOS;
 
     private final Counter counter;
-    private volatile boolean hasBegun;
-    private boolean isCounting;
 
     /** A meter for the thread of a partition; it does not count yet. */
     public Stalls(MeterRegistry registry, int partition) {
-        super();
+
         this.counter = Counter.builder("windlass.stalls")
                 .description("Stalls of the Raft thread of 0.3 s or longer")
                 .tag("partition", Integer.toString(partition))
                 .register(registry);
     }
 
-    /** Counts from now on: the partition has started. Any thread. */
-    public void begin() {
-        hasBegun = true;
-    }
-
-    @Override
-    public Future<?> start() {
-        Lateness.measure(vertx, PERIOD_MILLIS, nanos -> {
-            if (nanos >= STALL_NANOS && isCounting) {
-                counter.increment();
-            }
-            isCounting = hasBegun;
-        });
-        return Future.succeededFuture();
+    /** Counts the stalls of {@code loop} from now on. Any thread. */
+    public void watch(Loop loop) {
+        long delayNanos = loop.nanosToTick();
+        long dueNanos = System.nanoTime() + delayNanos;
+        loop.schedule(
+                () -> {
+                    if (System.nanoTime() - dueNanos >= STALL_NANOS) {
+                        counter.increment();
+                    }
+                    watch(loop);
+                },
+                delayNanos);
     }
 }

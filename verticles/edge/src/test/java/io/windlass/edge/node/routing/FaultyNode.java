@@ -128,10 +128,10 @@ final class FaultyNode implements AutoCloseable {
                 usual.framesInFlight(),
                 usual.waitNanos(),
                 usual.state());
-        LoopVerticle raft = new LoopVerticle(Pinning.off());
-        LoopVerticle reader = new LoopVerticle(Pinning.off());
-        vertx.deployVerticle(raft, LoopVerticle.oneThread("raft")).await();
-        vertx.deployVerticle(reader, LoopVerticle.oneThread("reader")).await();
+        LoopVerticle raft = new LoopVerticle("raft");
+        LoopVerticle reader = new LoopVerticle("reader");
+        vertx.deployVerticle(raft).await();
+        vertx.deployVerticle(reader).await();
         PartitionVerticle made = new PartitionVerticle(
                 NodeResources.real(disk, Pinning.off(), any -> ReplicaLink.NONE, Directory.NONE, none -> List.of()),
                 raft,

@@ -1,4 +1,4 @@
-package io.windlass.kernel.raft;
+package io.windlass.kernel.ports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
