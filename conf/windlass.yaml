@@ -174,6 +174,8 @@ disk:
 groups:
   money:
     partitions: 1   # partitions for wallet, payments and hotels; fixed at the first start
+    pinning: auto   # on: the event loop of each of them is bound to one processor; off; auto: on with two
+                    # processors for each of them and two more
   live:
     partitions: 1   # partitions for leaderboards, each in one partition; fixed when the first one is created
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory

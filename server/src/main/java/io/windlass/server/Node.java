@@ -85,9 +85,10 @@ final class Node {
         this.live = new LiveLocations(config, vertx, engines, this::link, others(), disk.root(), this::trailBytes);
         this.features = features(maker);
         this.storage = new NodeStorage(config, disk, peers, this::leadsMoney);
+        Pinning pinning = config.loops().isPinned() ? Pinning.on() : Pinning.off();
         this.machine = NodeResources.real(
                 storage.disk(),
-                config.loops().isPinned() ? Pinning.on() : Pinning.off(),
+                number -> config.money().numbers().contains(number) ? pinning : Pinning.off(),
                 this::link,
                 HazelcastDirectory.start(config.peers().directory(), registry),
                 engines::sinks);

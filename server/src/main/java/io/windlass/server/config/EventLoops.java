@@ -1,5 +1,9 @@
 package io.windlass.server.config;
 
+import io.windlass.server.settings.Setting;
+import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
+
 /**
  * The number of event loops of a node.
  *
@@ -10,8 +14,7 @@ package io.windlass.server.config;
  *
  * @param all how many there are
  * @param http how many of them serve HTTP
- * @param isPinned whether the loop and the Raft worker of each partition have a processor of their
- *     own; only where enough are left for everything else
+ * @param isPinned whether the loop of each partition of money is bound to a processor
  */
 public record EventLoops(int all, int http, boolean isPinned) {
     /** Processors for HTTP, the collector, snapshots and whatever else runs on the machine. */
@@ -34,5 +37,17 @@ public record EventLoops(int all, int http, boolean isPinned) {
             return new EventLoops(usable, spare, isPinned);
         }
         return new EventLoops(usable, usable, isPinned);
+    }
+
+    /** A copy that follows the setting for pinning. */
+    EventLoops pinned(Settings settings) {
+        String mode = settings.text(Setting.GROUPS_MONEY_PINNING);
+        return switch (mode) {
+            case "auto" -> this;
+            case "on", "true" -> new EventLoops(all, http, true);
+            case "off", "false" -> new EventLoops(all, http, false);
+            default ->
+                throw new SettingsException("groups.money.pinning is " + mode + ", it has to be auto, on or off");
+        };
     }
 }

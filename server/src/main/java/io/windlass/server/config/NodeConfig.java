@@ -99,7 +99,8 @@ public record NodeConfig(
                 EnginesConfig.ledger(settings),
                 EnginesConfig.topic(settings, Setting.WALLET_EVENTS_TOPIC),
                 EnginesConfig.redis(settings).filter(server -> systems.uses(GroupKind.LIVE)),
-                EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors()),
+                EventLoops.of(loops, partitions, Runtime.getRuntime().availableProcessors())
+                        .pinned(settings),
                 groups,
                 segment,
                 limits,

@@ -139,7 +139,7 @@ final class JoinedNode implements AutoCloseable {
                         disk,
                         new Still(),
                         () -> 1,
-                        Pinning.off(),
+                        any -> Pinning.off(),
                         any -> ReplicaLink.NONE,
                         directory,
                         none -> List.of()),

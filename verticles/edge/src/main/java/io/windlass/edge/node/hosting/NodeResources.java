@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
  * @param disk the data directory
  * @param clock the wall clock
  * @param entropy random bits
- * @param pinning where the threads of partitions run
+ * @param pinning where the loop of a partition runs, by partition number
  * @param links the link to a partition's other replicas, by partition number
  * @param directory the fallback for finding leaders
  * @param sinks the external event sinks, by partition number
@@ -24,14 +24,14 @@ public record NodeResources(
         Disk disk,
         Clock clock,
         Entropy entropy,
-        Pinning pinning,
+        IntFunction<Pinning> pinning,
         IntFunction<ReplicaLink> links,
         Directory directory,
         IntFunction<List<EventSink>> sinks) {
     /** Creates resources with the system clock and a secure random source. */
     public static NodeResources real(
             Disk disk,
-            Pinning pinning,
+            IntFunction<Pinning> pinning,
             IntFunction<ReplicaLink> links,
             Directory directory,
             IntFunction<List<EventSink>> sinks) {

@@ -89,7 +89,7 @@ public final class PartitionVerticle extends VerticleBase {
     /** Begins recovery; the observer is notified when the partition is ready. */
     @Override
     public Future<?> start() {
-        machine.pinning().bind();
+        machine.pinning().apply(settings.number()).bind();
         Loop loop = new ContextLoop(context);
         Limits limits = settings.limits();
         watches = new Watches(loop);

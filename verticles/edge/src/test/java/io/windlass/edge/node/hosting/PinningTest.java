@@ -3,12 +3,15 @@ package io.windlass.edge.node.hosting;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +40,32 @@ class PinningTest {
                 .start();
         assertTrue(bound.join().isPresent());
         assertEquals(Integer.toString(bound.join().get()), allowed.join());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aThreadThatAPinnedOneStartsMayRunOnAllProcessors() {
+        String all = allowedHere();
+        ExecutorService loop = Executors.newSingleThreadExecutor();
+        ExecutorService worker = Executors.newSingleThreadExecutor();
+        Pinning pinning = Pinning.on();
+        int processor =
+                CompletableFuture.supplyAsync(pinning::bind, loop).join().orElseThrow();
+
+        CompletableFuture.runAsync(() -> worker.execute(() -> {}), loop).join();
+
+        Await.until(
+                () -> CompletableFuture.supplyAsync(PinningTest::allowedHere, worker)
+                        .join(),
+                all::equals);
+        assertEquals(
+                Optional.of(processor),
+                CompletableFuture.supplyAsync(pinning::bind, loop).join());
+        assertEquals(
+                Integer.toString(processor),
+                CompletableFuture.supplyAsync(PinningTest::allowedHere, loop).join());
+        loop.shutdown();
+        worker.shutdown();
     }
 
     private static String allowedHere() {

@@ -133,7 +133,8 @@ final class FaultyNode implements AutoCloseable {
         vertx.deployVerticle(raft).await();
         vertx.deployVerticle(reader).await();
         PartitionVerticle made = new PartitionVerticle(
-                NodeResources.real(disk, Pinning.off(), any -> ReplicaLink.NONE, Directory.NONE, none -> List.of()),
+                NodeResources.real(
+                        disk, any -> Pinning.off(), any -> ReplicaLink.NONE, Directory.NONE, none -> List.of()),
                 raft,
                 reader,
                 reader,
