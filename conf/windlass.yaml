@@ -188,8 +188,8 @@ inbox:
 
 log:
   segment:
-    bytes: auto        # the size of a log segment, which is preallocated; at least 1 MiB. auto: 256 MiB,
-                       # but 16 MiB with a heap below 448 MiB
+    bytes: auto        # the size to which log segments grow, which are preallocated; at least 1 MiB.
+                       # auto: 256 MiB, but 16 MiB with a heap below 448 MiB
   archive:
     days: auto         # the age at which segments of money are compressed into data.dir/archive; 0: at
                        # once; or never. auto: 7, but never in a data directory of an earlier version

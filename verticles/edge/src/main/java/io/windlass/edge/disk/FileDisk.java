@@ -132,6 +132,15 @@ public final class FileDisk implements Disk, Closeable {
 
     @Override
     public DiskFile create(String path, long bytes) throws IOException {
+        DiskFile made = createWithoutSpares(path, bytes);
+        if (bytes >= ZeroFill.STEP_BYTES && budget.allowsAhead(bytes)) {
+            spares.prepare(bytes);
+        }
+        return made;
+    }
+
+    @Override
+    public DiskFile createWithoutSpares(String path, long bytes) throws IOException {
         Invariant.hold(bytes > 0, "a file of no bytes");
         Path file = FileNames.file(root, path);
         return claimed(file, () -> created(file, bytes));
@@ -272,9 +281,6 @@ public final class FileDisk implements Disk, Closeable {
         Optional<Path> spare = spares.take(bytes);
         SegmentFile made = spare.isPresent() ? renamed(spare.get(), file) : filled(file, bytes);
         made.holdsZeros();
-        if (bytes >= ZeroFill.STEP_BYTES && budget.allowsAhead(bytes)) {
-            spares.prepare(bytes);
-        }
         return made;
     }
 

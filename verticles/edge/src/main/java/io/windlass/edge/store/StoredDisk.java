@@ -122,6 +122,11 @@ public final class StoredDisk implements Disk {
     }
 
     @Override
+    public DiskFile createWithoutSpares(String path, long bytes) throws IOException {
+        return local.createWithoutSpares(path, bytes);
+    }
+
+    @Override
     public DiskFile open(String path) throws IOException {
         return local.open(path);
     }

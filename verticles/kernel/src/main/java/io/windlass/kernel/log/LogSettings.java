@@ -12,11 +12,23 @@ import java.util.TreeSet;
  *
  * @param directory its directory on the disk
  * @param partition the partition's number, checked against the files
- * @param segmentBytes the size of a segment file, at least 1 MiB
+ * @param segmentBytes the size to which segment files grow, at least 1 MiB
  * @param frameBytesMax the largest frame, at most a quarter of a segment
  * @param unsyncedBytesMax how many bytes are written at most between two syncs
  */
 public record LogSettings(String directory, int partition, long segmentBytes, int frameBytesMax, int unsyncedBytesMax) {
+    /** Segments up to this size have it from the start. */
+    private static final long SMALL_SEGMENT_BYTES = 16 << 20;
+
+    private static final long FIRST_SEGMENT_BYTES = 12 << 20;
+    private static final int GROWTH = 4;
+
+    /** The size of the segment that follows one of {@code previousBytes}, or of the first one for 0. */
+    long segmentBytesAfter(long previousBytes) {
+        long grown = Math.max(FIRST_SEGMENT_BYTES, GROWTH * Math.max(previousBytes, frameBytesMax));
+        return segmentBytes <= SMALL_SEGMENT_BYTES ? segmentBytes : Math.min(segmentBytes, grown);
+    }
+
     /** The bytes of events that fit into the largest frame. */
     public int eventBytesMax() {
         return (frameBytesMax & -LogFrameHeader.ALIGNMENT) - LogFrameHeader.BYTES;

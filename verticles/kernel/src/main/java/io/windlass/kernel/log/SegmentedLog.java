@@ -34,7 +34,7 @@ public final class SegmentedLog implements Closeable {
         this.settings = settings;
         this.staged = ByteBuffer.allocateDirect(settings.frameBytesMax());
         if (end.segment() == 0) {
-            begin(end.index() + 1);
+            begin(end.index() + 1, 0);
         } else {
             segment = end.segment();
             offset = end.offset();
@@ -145,17 +145,26 @@ public final class SegmentedLog implements Closeable {
 
     private void roll(long firstIndex) throws IOException {
         flush();
+        long bytes = file.bytes();
         file.close();
-        begin(firstIndex);
+        begin(firstIndex, bytes);
     }
 
-    private void begin(long firstIndex) throws IOException {
+    private void begin(long firstIndex, long previousBytes) throws IOException {
         segment = firstIndex;
         offset = 0;
         String path = settings.path(firstIndex);
         boolean exists = disk.list(settings.directory()).contains(SegmentHeader.name(firstIndex));
-        file = exists ? disk.open(path) : disk.create(path, settings.segmentBytes());
+        file = exists ? disk.open(path) : create(path, previousBytes);
         stageHeader();
+    }
+
+    /** A spare of the full size takes no further space, so a growing log uses one when the disk has none. */
+    private DiskFile create(String path, long previousBytes) throws IOException {
+        long bytes = settings.segmentBytesAfter(previousBytes);
+        return bytes < settings.segmentBytes() && disk.hasRoom(bytes)
+                ? disk.createWithoutSpares(path, bytes)
+                : disk.create(path, settings.segmentBytes());
     }
 
     private void stageHeader() {

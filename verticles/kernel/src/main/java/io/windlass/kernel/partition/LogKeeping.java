@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.log.History;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.ReplicaGroup;
 import io.windlass.kernel.snapshot.Snapshots;
@@ -166,20 +167,31 @@ final class LogKeeping {
 
     private void remove(EventLookup lookup, History.Begin first, List<String> gone) {
         Iterator<String> left = gone.iterator();
+        long[] bytes = {0};
         new SteppedWork(
                         world,
                         () -> {
-                            world.disk().delete(left.next());
+                            bytes[0] += delete(left.next());
                             return left.hasNext();
                         },
                         () -> 0,
-                        () -> removed(lookup, first, gone.size()),
+                        () -> removed(lookup, first, bytes[0]),
                         problem -> failed(lookup, problem))
                 .begin();
     }
 
-    private void removed(EventLookup lookup, History.Begin first, int segments) {
-        long bytes = segments * log.settings().segmentBytes();
+    /** Deletes a segment, and returns its size. */
+    private long delete(String path) throws IOException {
+        long bytes;
+        try (DiskReader file = world.disk().reader(path)) {
+            bytes = file.bytes(); } catch (IOException unreadable) {
+// The size is only reported, so it must not hold up retention.
+bytes = 0; }
+        world.disk().delete(path);
+        return bytes;
+    }
+
+    private void removed(EventLookup lookup, History.Begin first, long bytes) {
         world.partitionLoop().execute(() -> {
             observer.logEnded(first.firstSequence(), bytes);
             lookLater(lookup);

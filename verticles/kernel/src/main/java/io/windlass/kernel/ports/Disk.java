@@ -39,6 +39,11 @@ public interface Disk extends ReadableDisk {
      */
     DiskFile create(String path, long bytes) throws IOException;
 
+    /** Like {@link #create}, for a size that is not needed again: no {@link #spares} of it are prepared. */
+    default DiskFile createWithoutSpares(String path, long bytes) throws IOException {
+        return create(path, bytes);
+    }
+
     /**
      * Opens a file made by {@link #create}, with the size requested then, even if zero-filling was
      * interrupted. A missing file is an error, and so is one that is open already.
