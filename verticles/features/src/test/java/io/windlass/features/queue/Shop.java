@@ -130,7 +130,7 @@ public final class Shop {
     /** The number of rows in all tables. */
     public long rows() {
         long[] rows = {0};
-        queue.live().tables().count((table, count) -> rows[0] += count);
+        queue.live().tables().measure(/* changedOnly= */ false, (table, count) -> rows[0] += count);
         return rows[0];
     }
 

@@ -350,7 +350,7 @@ public final class Partition implements Consensus.Listener {
         observer.reached(inTerm, last, digest());
         newest = place;
         lookup.committed(events, place);
-        upkeep.committed(events, phase == Phase.RECOVERING || !inbox.isEmpty());
+        upkeep.committed(events);
         hosts.publish(observer);
         inFlight.remove(inTerm, events)
                 .ifPresent(frame -> frame.commit(observer, world.clock().monotonicNanos()));

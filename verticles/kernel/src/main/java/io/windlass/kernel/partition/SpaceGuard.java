@@ -48,17 +48,17 @@ final class SpaceGuard {
     }
 
     /**
-     * Records the memory use of committed rows. It visits every table.
+     * Records the memory use of committed rows.
      *
+     * @param changedOnly see {@link Tables#measure}
      * @param sealing whether an archive file is being written, after which rows can be evicted
      */
-    void measure(Tables tables, boolean sealing) {
+    void measure(Tables tables, boolean changedOnly, boolean sealing) {
         isMeasured = true;
         limits = all.stateNow();
-        tableBytes = tables.memoryBytes();
+        tableBytes = tables.measure(changedOnly, observer::rows);
         lastingBytes = tableBytes - tables.ageing().memoryBytes();
         observer.memory(tableBytes);
-        tables.count(observer::rows);
         shares.measured(lastingBytes);
         Headroom.Fill fill = isFull() && !sealing ? Headroom.Fill.FULL : Headroom.Fill.of(lastingBytes, limits);
         note(headroom.hasLogRoom(), headroom.disk(), fill);

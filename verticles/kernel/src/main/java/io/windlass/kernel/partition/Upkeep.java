@@ -19,7 +19,6 @@ final class Upkeep {
     /** The number of events between two positions at which replicas compare their rows. */
     private static final long COMPARED_EVENTS = 4_096;
 
-    private static final long UNMEASURED_BYTES_MAX = 64 << 10;
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     private final Tables tables;
@@ -41,8 +40,8 @@ final class Upkeep {
 
     private long sequence;
 
-    /** The bytes of events that have committed since the tables were last measured. */
-    private long unmeasuredBytes;
+    /** Whether a frame has committed since all tables were measured. */
+    private boolean hasCommitted;
 
     Upkeep(
             PartitionPorts world,
@@ -92,18 +91,12 @@ final class Upkeep {
         schedule.restore(incoming, tables, then, onError);
     }
 
-    /**
-     * Updates the housekeeping after a commit.
-     *
-     * @param isBusy whether more frames follow at once, so that small ones can share a measurement
-     */
-    void committed(Consensus.Proposal frame, boolean isBusy) {
+    /** Updates the housekeeping after a commit. */
+    void committed(Consensus.Proposal frame) {
         schedule.committed(frame);
         archivist.makeFiles(frame.timeNanos());
-        unmeasuredBytes += frame.bytes().length;
-        if (!isBusy || unmeasuredBytes >= UNMEASURED_BYTES_MAX || room.isTight() || shares.exist()) {
-            measure();
-        }
+        hasCommitted = true;
+        room.measure(tables, /* changedOnly= */ true, archivist.isSealing());
         compare(frame);
     }
 
@@ -138,8 +131,8 @@ final class Upkeep {
 
     /** Records the memory use of committed rows. */
     void measure() {
-        unmeasuredBytes = 0;
-        room.measure(tables, archivist.isSealing());
+        hasCommitted = false;
+        room.measure(tables, /* changedOnly= */ false, archivist.isSealing());
     }
 
     /**
@@ -186,7 +179,7 @@ final class Upkeep {
 
     /** Runs periodic work. */
     void sweep() {
-        if (room.isResized() || unmeasuredBytes > 0) {
+        if (room.isResized() || hasCommitted) {
             measure();
         }
         keeping.sweep();

@@ -59,10 +59,10 @@ final class AgeingTable<R> implements Table<R> {
      */
     private record Mark(long rows, long digest) {}
 
-    AgeingTable(RowType<R> type) {
+    AgeingTable(RowType<R> type, ChangeFlags flags) {
         Invariant.hold(type.isAppendOnly(), "an ageing table must be append-only");
         this.type = type;
-        this.rows = new AppendedTable<>(type);
+        this.rows = new AppendedTable<>(type, flags);
         this.committed = new AgeingRows<>(type, rows.committed());
         this.decided = new AgeingRows<>(type, rows.decided());
     }

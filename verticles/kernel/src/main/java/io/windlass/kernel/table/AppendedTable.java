@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  */
 final class AppendedTable<R> implements Table<R> {
     private final RowType<R> type;
+    private final ChangeFlags flags;
     private final Chunks chunks;
     private final HashedIndex index;
     private final RowDigest rowDigest;
@@ -35,7 +36,8 @@ final class AppendedTable<R> implements Table<R> {
     /** The end of a frame's rows, and the sum of their hashes. */
     private record Sealed(long end, long digest) {}
 
-    AppendedTable(RowType<R> type) {
+    AppendedTable(RowType<R> type, ChangeFlags flags) {
+        this.flags = flags;
         this.type = type;
         this.chunks = new Chunks(type.words());
         this.index = new HashedIndex(chunks, type.keyWords());
@@ -65,6 +67,7 @@ final class AppendedTable<R> implements Table<R> {
 
     @Override
     public void commit() {
+        flags.committed();
         Sealed oldest = sealed.remove();
         committedCount = oldest.end;
         digest += oldest.digest;
@@ -104,6 +107,7 @@ final class AppendedTable<R> implements Table<R> {
 
     @Override
     public void load(LongBuffer saved) {
+        flags.committed();
         chunks.load(saved);
         for (long at = committedCount; at < chunks.count(); at++) {
             int row = Chunks.number(at);
@@ -120,6 +124,7 @@ final class AppendedTable<R> implements Table<R> {
 
     /** Resets the table to {@code rows} evicted rows with the given digest. */
     void begin(long rows, long digestOfThem) {
+        flags.committed();
         chunks.clear(rows);
         index.clear();
         committedCount = rows;
@@ -202,12 +207,14 @@ final class AppendedTable<R> implements Table<R> {
         @Override
         public void add(R row) {
             if (isDecided) {
+                flags.decided();
                 openDigest += append(row);
                 return;
             }
             Invariant.hold(committedCount == chunks.count(), "a row commits below decided ones");
             digest += append(row);
             committedCount++;
+            flags.committed();
         }
 
         @Override

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 final class CommittedTable<R> implements Rows<R> {
     private final RowType<R> type;
     private final int words;
+    private final ChangeFlags flags;
     private final Chunks chunks;
     private final RowIndex index;
     private final long[] scratch;
@@ -22,7 +23,8 @@ final class CommittedTable<R> implements Rows<R> {
     /** The number of tombstones in a numbered table. */
     private long ended;
 
-    CommittedTable(RowType<R> type) {
+    CommittedTable(RowType<R> type, ChangeFlags flags) {
+        this.flags = flags;
         this.type = type;
         this.words = type.words();
         this.scratch = new long[words];
@@ -131,6 +133,7 @@ final class CommittedTable<R> implements Rows<R> {
     }
 
     private void remove(int row) {
+        flags.committed();
         long[] chunk = chunks.writable(row);
         int at = chunks.offset(row);
         if (follower.isPresent()) {
@@ -226,6 +229,7 @@ final class CommittedTable<R> implements Rows<R> {
     }
 
     private void enters(int row) {
+        flags.committed();
         if (follower.isPresent()) {
             follower.get().enters(row, chunks.chunk(row), chunks.offset(row));
         }
@@ -350,6 +354,7 @@ final class CommittedTable<R> implements Rows<R> {
 
     /** Removes all rows. */
     void clear() {
+        flags.committed();
         for (int row = 0; follower.isPresent() && row < chunks.next(); row++) {
             if (!isEnded(row)) {
                 leaves(row);

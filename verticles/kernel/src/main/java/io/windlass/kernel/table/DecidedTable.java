@@ -23,10 +23,10 @@ final class DecidedTable<R> implements Rows<R> {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    DecidedTable(RowType<R> type, CommittedTable<R> committed) {
+    DecidedTable(RowType<R> type, CommittedTable<R> committed, ChangeFlags flags) {
         this.type = type;
         this.committed = committed;
-        this.pending = new PendingRows(type);
+        this.pending = new PendingRows(type, flags);
     }
 
     @Override
@@ -203,9 +203,7 @@ final class DecidedTable<R> implements Rows<R> {
 
     /** Commits the rows of the oldest sealed frame. */
     void commit() {
-        if (!pending.releaseEmpty()) {
-            pending.release(this::touch, this::touchView, this::commit);
-        }
+        pending.release(this::touch, this::touchView, this::commit);
     }
 
     /** Discards every uncommitted row. */

@@ -8,10 +8,10 @@ final class LayeredTable<R> implements Table<R> {
     private final CommittedTable<R> committed;
     private final DecidedTable<R> decided;
 
-    LayeredTable(RowType<R> type) {
+    LayeredTable(RowType<R> type, ChangeFlags flags) {
         this.type = type;
-        this.committed = new CommittedTable<>(type);
-        this.decided = new DecidedTable<>(type, committed);
+        this.committed = new CommittedTable<>(type, flags);
+        this.decided = new DecidedTable<>(type, committed, flags);
     }
 
     @Override

@@ -17,6 +17,7 @@ final class PendingRows {
     private static final int FRAMES = 1 << 11;
     private static final int GROUP = 32;
 
+    private final ChangeFlags flags;
     private final int width;
     private final int keyWords;
     private final PendingPlaces index;
@@ -24,14 +25,12 @@ final class PendingRows {
     /** A ring, which gets its full size when the first frame with rows is sealed. */
     private PendingFrame[] frames = new PendingFrame[1];
 
-    /** Counts the empty sealed frames that precede the ring; most frames write to few tables. */
-    private int emptyFrames;
-
     private int ends;
     private int oldest;
     private int open;
 
-    PendingRows(RowType<?> type) {
+    PendingRows(RowType<?> type, ChangeFlags flags) {
+        this.flags = flags;
         this.width = type.words();
         this.index = PendingPlaces.of(type, this);
         this.keyWords = type.keyWords();
@@ -109,6 +108,7 @@ final class PendingRows {
     }
 
     private void enter() {
+        flags.decided();
         PendingFrame frame = open();
         Invariant.hold(frame.count() < ROW_MASK, "a frame puts too many rows");
         index.put(frame.words(), frame.offset(frame.count()), open << ROW_BITS | frame.count() + 1);
@@ -121,10 +121,7 @@ final class PendingRows {
 
     /** Ends the open frame and begins the next one. */
     void seal() {
-        if (oldest == open && open().count() == 0) {
-            emptyFrames++;
-            return;
-        }
+
         if (frames.length < FRAMES) {
             frames = Arrays.copyOf(frames, FRAMES);
         }
@@ -133,15 +130,6 @@ final class PendingRows {
         if (frames[open] == null) {
             frames[open] = new PendingFrame(width);
         }
-    }
-
-    /** Removes the oldest sealed frame if it precedes all that have rows; else returns false. */
-    boolean releaseEmpty() {
-        if (emptyFrames == 0) {
-            return false;
-        }
-        emptyFrames--;
-        return true;
     }
 
     /**
@@ -154,7 +142,7 @@ final class PendingRows {
             ObjIntConsumer<PendingFrame> soon,
             ObjIntConsumer<PendingFrame> near,
             ObjIntConsumer<PendingFrame> committed) {
-        Invariant.hold(emptyFrames == 0 && oldest != open, "a frame commits that was not sealed");
+        Invariant.hold(oldest != open, "a frame commits that was not sealed");
         PendingFrame frame = frames[oldest];
         for (int from = 0; from < frame.count(); from += GROUP) {
             int to = Math.min(from + GROUP, frame.count());
@@ -189,7 +177,6 @@ final class PendingRows {
         oldest = open;
         open().clear();
         ends = 0;
-        emptyFrames = 0;
     }
 
     /** Whether {@code place}, which may be stale, holds a row with this key. */

@@ -39,8 +39,8 @@ public interface RowFollower {
     }
 
     /**
-     * Called when all tables and the byte store are consistent: after each frame, and after all
-     * rows are loaded at startup.
+     * Called when all tables and the byte store are consistent: after each frame that has changed this table, and
+     * after all rows are loaded at startup.
      */
     default void settled() {}
 
@@ -52,7 +52,7 @@ public interface RowFollower {
      */
     default void touch(long[] words, int at) {}
 
-    /** The view's approximate memory use in bytes; polled after every frame. */
+    /** The view's approximate memory use in bytes; polled after its table has changed. */
     default long memoryBytes() {
         return 0;
     }

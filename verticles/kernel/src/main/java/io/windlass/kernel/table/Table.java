@@ -9,11 +9,11 @@ import java.nio.LongBuffer;
  */
 interface Table<R> {
     /** Creates the implementation that suits {@code type}. */
-    static <R> Table<R> of(RowType<R> type) {
+    static <R> Table<R> of(RowType<R> type, ChangeFlags flags) {
         if (type.isAgeing()) {
-            return new AgeingTable<>(type);
+            return new AgeingTable<>(type, flags);
         }
-        return type.isAppendOnly() ? new AppendedTable<>(type) : new LayeredTable<>(type);
+        return type.isAppendOnly() ? new AppendedTable<>(type, flags) : new LayeredTable<>(type, flags);
     }
 
     /** The type of its rows. */
@@ -25,7 +25,7 @@ interface Table<R> {
     /** The committed rows; written by followers and replay. */
     Rows<R> committed();
 
-    /** Ends the open frame: what was decided since the last seal belongs to it. */
+    /** Ends the open frame, which has rows of this table. */
     void seal();
 
     /** Commits the rows of the oldest sealed frame. */

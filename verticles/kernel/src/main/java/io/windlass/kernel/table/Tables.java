@@ -3,10 +3,14 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -22,17 +26,34 @@ import java.util.function.ObjLongConsumer;
 public final class Tables {
     private final Map<String, Table<?>> tables = new TreeMap<>();
 
-    /** The same tables as a list, which every frame walks several times. */
-    private final List<Table<?>> all;
+    /** The same tables by their bit in the sets below. */
+    private final List<Table<?>> all = new ArrayList<>();
 
+    private final BitSet inOpenFrame = new BitSet();
+    private final ArrayDeque<BitSet> inSealedFrames = new ArrayDeque<>();
+
+    /** The tables whose committed rows have changed since the last {@link #settled}. */
+    private final BitSet unsettled = new BitSet();
+
+    private final BitSet unmeasured = new BitSet();
+
+    /** The tables whose memory also changes between frames. */
+    private final BitSet evictable = new BitSet();
+
+    /** The digest of each table when it last settled, and its memory when it was last measured. */
+    private final long[] digests;
+
+    private final long[] memory;
     private final Ageing ageing;
     private final CommittedBytes committedBytes = new CommittedBytes();
     private final DecidedBytes decidedBytes = new DecidedBytes(committedBytes);
 
     /** Empty tables of these types; names must be unique. */
     public Tables(List<? extends RowType<?>> types) {
-        types.forEach(this::add);
-        this.all = new ArrayList<>(tables.values());
+        types.stream().sorted(Comparator.comparing(RowType::name)).forEach(this::add);
+        this.digests = new long[all.size()];
+        this.memory = new long[all.size()];
+        unsettled.set(0, all.size());
         this.ageing = new Ageing(all);
     }
 
@@ -78,17 +99,15 @@ public final class Tables {
 
     /** Ends the open frame of the pending layer. */
     public void seal() {
-        for (Table<?> table : all) {
-            table.seal();
-        }
+        each(inOpenFrame, table -> all.get(table).seal());
+        inSealedFrames.add((BitSet) inOpenFrame.clone());
+        inOpenFrame.clear();
         decidedBytes.seal();
     }
 
     /** Commits the oldest sealed frame. */
     public void commit() {
-        for (Table<?> table : all) {
-            table.commit();
-        }
+        each(inSealedFrames.remove(), table -> all.get(table).commit());
         decidedBytes.commit();
         settled();
     }
@@ -98,24 +117,26 @@ public final class Tables {
      * rows.
      */
     public void settled() {
-        for (Table<?> table : all) {
-            table.settled();
-        }
+        each(unsettled, table -> {
+            all.get(table).settled();
+            digests[table] = all.get(table).digest();
+        });
+        unmeasured.or(unsettled);
+        unsettled.clear();
     }
 
     /** Discards the whole pending layer. */
     public void drop() {
         all.forEach(Table::drop);
+        inOpenFrame.clear();
+        inSealedFrames.clear();
         decidedBytes.drop();
     }
 
     /** The order-independent 64-bit sum of hashes over all committed rows and byte strings. */
     public long digest() {
-        long digest = committedBytes.digest();
-        for (Table<?> table : all) {
-            digest += table.digest();
-        }
-        return digest;
+        each(unsettled, table -> digests[table] = all.get(table).digest());
+        return committedBytes.digest() + sum(digests);
     }
 
     /** Freezes the current committed rows, except archived ones. */
@@ -161,9 +182,37 @@ public final class Tables {
         return bytes;
     }
 
-    /** Passes each table's name and committed row count to {@code reader}. */
-    public void count(ObjLongConsumer<String> reader) {
-        tables.forEach((name, table) -> reader.accept(name, table.committed().count()));
+    /**
+     * Like {@link #memoryBytes}, and passes the name and committed row count of each measured table to {@code rows}.
+     *
+     * @param changedOnly takes the last measurement of the tables that no frame has changed since
+     */
+    public long measure(boolean changedOnly, ObjLongConsumer<String> rows) {
+        if (!changedOnly) {
+            unmeasured.set(0, all.size());
+        }
+        unmeasured.or(evictable);
+        each(unmeasured, index -> {
+            Table<?> table = all.get(index);
+            memory[index] = table.memoryBytes();
+            rows.accept(table.type().name(), table.committed().count());
+        });
+        unmeasured.clear();
+        return committedBytes.memoryBytes() + sum(memory);
+    }
+
+    private static void each(BitSet tables, IntConsumer action) {
+        for (int table = tables.nextSetBit(0); table >= 0; table = tables.nextSetBit(table + 1)) {
+            action.accept(table);
+        }
+    }
+
+    private static long sum(long[] values) {
+        long sum = 0;
+        for (long value : values) {
+            sum += value;
+        }
+        return sum;
     }
 
     private Table<?> saved(String table) {
@@ -173,7 +222,10 @@ public final class Tables {
     }
 
     private void add(RowType<?> type) {
-        Table<?> other = tables.put(type.name(), Table.of(type));
+        Table<?> table = Table.of(type, new ChangeFlags(inOpenFrame, unsettled, all.size()));
+        evictable.set(all.size(), type.isAgeing());
+        all.add(table);
+        Table<?> other = tables.put(type.name(), table);
         Invariant.hold(other == null, "two tables have the name " + type.name());
     }
 

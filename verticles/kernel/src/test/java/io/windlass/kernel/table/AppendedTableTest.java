@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +83,10 @@ class AppendedTableTest {
     /** An ageing table works this way for a reader that replays a log and decides nothing. */
     @Test
     void rowsThatAreKeptNowhereMakeTheSameDigestAndCount() {
-        AppendedTable<OnceCell> kept = new AppendedTable<>(OnceCell.ROWS);
-        AppendedTable<OnceCell> passed = new AppendedTable<>(OnceCell.ROWS);
+        AppendedTable<OnceCell> kept =
+                new AppendedTable<>(OnceCell.ROWS, new ChangeFlags(new BitSet(), new BitSet(), 0));
+        AppendedTable<OnceCell> passed =
+                new AppendedTable<>(OnceCell.ROWS, new ChangeFlags(new BitSet(), new BitSet(), 0));
         passed.keepNone();
         for (int i = 0; i < 5 * Chunks.ROWS; i++) {
             OnceCell cell = new OnceCell(i, i * 31L);

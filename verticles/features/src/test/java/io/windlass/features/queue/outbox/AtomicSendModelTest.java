@@ -193,7 +193,8 @@ class AtomicSendModelTest {
     private long outboxRows() {
         long[] rows = {0};
         for (LiveRun<Topics> log : user.queue.partitions()) {
-            log.tables().count((table, count) -> rows[0] += table.contains("box-") ? count : 0);
+            log.tables()
+                    .measure(/* changedOnly= */ false, (table, count) -> rows[0] += table.contains("box-") ? count : 0);
         }
         return rows[0];
     }
