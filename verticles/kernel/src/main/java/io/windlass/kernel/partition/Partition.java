@@ -380,7 +380,7 @@ public final class Partition implements Consensus.Listener {
         inbox.expire(before, Reason.NO_LEADER, "no leader answered in time: try again");
         inFlight.expire(before);
         upkeep.sweep();
-        leaveIfIdle();
+        tick(); // Frees memory that was full while no file of ids could be written.
         sweepLater();
     }
 
