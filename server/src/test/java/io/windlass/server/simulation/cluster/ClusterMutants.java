@@ -109,7 +109,7 @@ final class ClusterMutants {
             planted(
                     "a stranger asks only once to be taken in",
                     RAFT + "Membership.java",
-                    "tasks.after(PERIOD_NANOS, () -> ask(node));",
+                    "tasks.atNextTick(() -> ask(node));",
                     ""),
             planted(
                     "a node looks only once for those it founds a group with",

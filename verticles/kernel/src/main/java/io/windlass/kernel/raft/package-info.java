@@ -8,6 +8,7 @@
  *       FrameStore, Tail     its entries: frames of the log, the newest ones at hand
  *       FrameMachine         tells the partition what commits; Leadership: who decides
  *       MemberTransport      its messages over the link; Appends, Supply: see below
+ *       EmptyAppends         lets the commit index ride on the next append
  *       Confirmations, HandOver
  *       Membership, Departure, Majority   members come and go, as a ReplicaPlacement wants
  *       Clocks, Digests      what members compare
