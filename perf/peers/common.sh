@@ -47,17 +47,7 @@ opens() {
 }
 
 # package NAME COMMAND: installs a Debian package without starting its service.
-package() {
-    [[ -x $2 ]] || command -v "$2" > /dev/null && return
-    local policy=/usr/sbin/policy-rc.d own=
-    if [[ $EUID -eq 0 && ! -e $policy ]]; then
-        printf '#!/bin/sh\nexit 101\n' > "$policy"
-        chmod +x "$policy"
-        own=1
-    fi
-    need "$2" "$1"
-    [[ -z $own ]] || rm -f "$policy"
-}
+package() { need "$2" "$1"; }
 
 # start_server NAME COMMAND...: starts a server, waits until it is ready, and sets $address.
 start_server() {
