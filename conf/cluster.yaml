@@ -31,7 +31,7 @@ data:
 
 groups:
   money:
-    partitions: 3   # fixed at the first start, and the same on all nodes. Take at least as many as the
-                    # cluster may ever have nodes; transfers work across partitions
+    partitions: 1   # fixed at the first start, and the same on all nodes: an existing cluster keeps its number,
+                    # and its new nodes need it here. One is fastest; see Partitions in the manual
   queue:
     partitions: 3   # each node leads a third of the topics; the same on all nodes
