@@ -184,9 +184,11 @@ final class LogKeeping {
     private long delete(String path) throws IOException {
         long bytes;
         try (DiskReader file = world.disk().reader(path)) {
-            bytes = file.bytes(); } catch (IOException unreadable) {
-// The size is only reported, so it must not hold up retention.
-bytes = 0; }
+            bytes = file.bytes();
+        } catch (IOException unreadable) {
+            // The size is only reported, so it must not hold up retention.
+            bytes = 0;
+        }
         world.disk().delete(path);
         return bytes;
     }
