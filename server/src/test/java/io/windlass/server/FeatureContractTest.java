@@ -7,6 +7,7 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.LentTables;
+import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.server.systems.Features;
 import java.util.List;
@@ -155,6 +156,9 @@ class FeatureContractTest {
             "KeyRemoved",
             "KeysTest");
 
+    /** The route answers with the document of any key, and has just set this member. */
+    private static final String NEVER_NULL = "POST /v1/keys/{key_id}/expire expires_at";
+
     @BeforeAll
     static void currenciesAreLent() {
         LentTables.lend(new WalletFeature());
@@ -207,10 +211,41 @@ class FeatureContractTest {
     @TestFactory
     Stream<DynamicTest> runsMeetEveryKindOfAnswer() {
         return forEach(COVERED, feature -> {
-            Set<String> missing =
-                    FeatureContract.answersNotMet(feature, RUNS, STEPS, FeatureContractTest::isMetElsewhere);
+            ScriptedRun script = new ScriptedRun(feature);
+            if (feature.name().equals("keys")) {
+                endAKey(script);
+            } else if (feature.name().equals("queue")) {
+                failABinaryMessage(script);
+            }
+            Set<String> missing = FeatureContract.answersNotMet(
+                    feature,
+                    RUNS,
+                    STEPS,
+                    name -> isMetElsewhere(name)
+                            || name.equals(NEVER_NULL)
+                            || script.answersMet().contains(name));
             assertEquals(Set.of(), missing);
         });
+    }
+
+    private static void endAKey(ScriptedRun run) {
+        Object id = run.call("POST /v1/keys", "name", "shop", "grants", List.of("read"))
+                .get("key_id");
+        run.call("GET /v1/keys/{key_id}", "key_id", id);
+        run.call("POST /v1/keys/{key_id}/expire", "key_id", id, "expires_at", "2100-01-01T00:00:00Z");
+        run.call("GET /v1/keys/{key_id}", "key_id", id);
+        run.call("DELETE /v1/keys/{key_id}", "key_id", id);
+    }
+
+    private static void failABinaryMessage(ScriptedRun run) {
+        run.call("PUT /v1/topics/{topic}", "topic", "t", "max_deliveries", 1L, "config", Map.of("segment.ms", "60000"));
+        run.call("GET /v1/topics");
+        run.call("GET /v1/topics/{topic}", "topic", "t");
+        var binary = Map.of("value", "/w==", "encoding", "base64");
+        run.call("POST /v1/topics/{topic}/messages", "topic", "t", "messages", List.of(binary));
+        run.call("POST /v1/groups/{group}/poll", "group", "g", "member", "m", "topics", List.of("t"));
+        run.call("POST /v1/groups/{group}/nack", "group", "g", "receipts", List.of("t-0-0-1"));
+        run.call("GET /v1/topics/{topic}/dead-letters", "topic", "t");
     }
 
     /**

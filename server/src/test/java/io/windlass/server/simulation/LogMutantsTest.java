@@ -1,8 +1,16 @@
 package io.windlass.server.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.windlass.features.wallet.WalletFeature;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.Seeds;
+import io.windlass.server.simulation.harness.Lending;
 import io.windlass.server.simulation.harness.SourceMutant;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -30,11 +38,29 @@ class LogMutantsTest {
     /** A bug, and the message of the check that must find it. */
     private record Planted(String name, SourceMutant mutant, String foundBy) {}
 
+    @Seeds(15)
+    void everyInvariantHoldsWhileLogsAreTrimmedByAge(long seed) {
+        assertEquals(Optional.empty(), new WalletAlone().apply(seed));
+    }
+
     @TestFactory
     @Tag("planted-bugs")
     Stream<DynamicTest> plantedBugs() {
         return PLANTED.stream()
                 .map(planted -> planted.mutant()
-                        .test(planted.name(), planted.foundBy(), directory, SourceMutantsTest.Seeds.class, SEEDS_MAX));
+                        .test(planted.name(), planted.foundBy(), directory, WalletAlone.class, SEEDS_MAX));
+    }
+
+    /** Runs a seed without the queue, beside which a log is thinned instead of trimmed by age. */
+    public static final class WalletAlone implements LongFunction<Optional<String>>, Lending {
+        @Override
+        public List<Feature<?>> features() {
+            return List.of(new WalletFeature());
+        }
+
+        @Override
+        public Optional<String> apply(long seed) {
+            return Simulation.run(seed, this).failure();
+        }
     }
 }

@@ -36,12 +36,9 @@ class QueueMutantsTest {
                             "put.offset, moment.sequence(), 0,"),
                     "doubled"),
             new Planted(
-                    "a reader knows only what had come when it began to read",
-                    new SourceMutant(
-                            "verticles/kernel/src/main/java/io/windlass/kernel/partition/" + "Inquiries.java",
-                            "sequence > now.get().sequence()",
-                            "sequence > newest.sequence()"),
-                    "refused"),
+                    "a reader takes the event that it has read last for the next one",
+                    new SourceMutant(QUEUE + "topics/QueueLog.java", "sequence != lastSequence", "lastSequence == 0"),
+                    ""),
             new Planted(
                     "a rewrite drops the oldest retained message",
                     new SourceMutant(

@@ -1,11 +1,14 @@
 package io.windlass.server.simulation.wallet;
 
 import io.windlass.features.wallet.WalletFeature;
-import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
+import io.windlass.kernel.channel.RunFeature;
+import io.windlass.kernel.channel.RunPeers;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.Run;
+import io.windlass.kernel.packed.RunCommand;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
@@ -106,24 +109,34 @@ public final class FeatureMutants {
     }
 
     /** Captures the wallet's state type, which is not public. */
-    private static <S extends ChannelState> Feature<S> mutant(ChannelFeature<S> feature, Bug bug) {
+    private static <S extends ChannelState> Feature<S> mutant(RunFeature<S> feature, Bug bug) {
         return new Mutant<>(feature, bug, true);
     }
 
-    private static <S extends ChannelState> Feature<S> keeping(ChannelFeature<S> feature) {
+    private static <S extends ChannelState> Feature<S> keeping(RunFeature<S> feature) {
         return new Mutant<>(feature, (type, isReplay, words, count) -> true, false);
     }
 
-    private static final class Mutant<S extends ChannelState> implements ChannelFeature<S> {
-        private final Feature<S> feature;
+    private static final class Mutant<S extends ChannelState> implements RunFeature<S> {
+        private final RunFeature<S> feature;
         private final Bug bug;
         private final boolean shares;
         private boolean decidedIsMade;
 
-        Mutant(Feature<S> feature, Bug bug, boolean shares) {
+        Mutant(RunFeature<S> feature, Bug bug, boolean shares) {
             this.feature = feature;
             this.bug = bug;
             this.shares = shares;
+        }
+
+        @Override
+        public RunPeers runPeers(S state) {
+            return feature.runPeers(state);
+        }
+
+        @Override
+        public RunCommand<S> taking(Run run) {
+            return feature.taking(run);
         }
 
         @Override

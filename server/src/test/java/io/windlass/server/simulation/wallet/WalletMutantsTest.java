@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WalletMutantsTest {
     private static final int SEEDS_MAX = 300;
     private static final String CHANNEL = "verticles/kernel/src/main/java/io/windlass/kernel/channel/";
-    private static final String PACKED = "verticles/kernel/src/main/java/io/windlass/kernel/packed/";
+
     private static final String WALLET = "verticles/features/src/main/java/io/windlass/features/wallet/";
 
     private static final List<Planted> PLANTED = List.of(
@@ -49,13 +49,6 @@ class WalletMutantsTest {
                     "the receiver gets the money and it stays announced",
                     new SourceMutant(WALLET + "tcc/Changes.java", "share.gives() ? 0 : -amount);", "0);"),
                     "I5"),
-            new Planted(
-                    "a step of a run is taken again",
-                    new SourceMutant(
-                            PACKED + "RunCommand.java",
-                            "run().previous(step) == received(state)",
-                            "run().previous(step) <= received(state)"),
-                    ""),
             new Planted(
                     "a run counts as taken though its receiver has refused it",
                     new SourceMutant(

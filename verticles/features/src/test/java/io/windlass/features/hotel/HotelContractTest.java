@@ -7,10 +7,12 @@ import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.GoldenEvents;
 import io.windlass.kernel.feature.contract.LentTables;
+import io.windlass.kernel.feature.contract.ScriptedRun;
 import io.windlass.kernel.feature.contract.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +71,9 @@ class HotelContractTest {
         feature.events().forEach(type -> events.add(type.name()));
         events.removeIf(name -> name.matches(PAID_EVENTS));
         Set<String> answers = FeatureContract.answersNotMet(feature, 0, 0, name -> name.matches(PAID_ANSWERS));
+        answers.removeAll(answersOfTaxedStays());
+        // The list that a removal answers with is empty, so its items have no members to meet.
+        answers.removeIf(name -> name.startsWith("DELETE /v1/hotels/{hotel_id}/taxes taxes "));
         for (int seed = 1; seed <= 90 && !(events.isEmpty() && answers.isEmpty()); seed++) {
             String chosen = CHOICES.get(seed % CHOICES.size());
             events.removeAll(FeatureContract.eventsMet(feature, chosen, seed, 900));
@@ -76,5 +81,53 @@ class HotelContractTest {
         }
         assertEquals(Set.of(), events);
         assertEquals(Set.of(), answers);
+    }
+
+    private Set<String> answersOfTaxedStays() {
+        ScriptedRun run = new ScriptedRun(feature);
+        Map<String, String> guest = Map.of("name", "Bo", "email", "bo@example.org");
+        String hotel = "/v1/hotels/{hotel_id}";
+        run.call("PUT " + hotel, "hotel_id", "h", "name", "Inn", "currency", "USD");
+        run.call(
+                "PUT " + hotel + "/room-types/{room_type}",
+                "hotel_id",
+                "h",
+                "room_type",
+                "a",
+                "name",
+                "A",
+                "rooms",
+                9L,
+                "guests",
+                2L,
+                "rate",
+                "20");
+        run.call("PUT " + hotel + "/taxes", "hotel_id", "h", "taxes", List.of(Map.of("name", "Fee", "per_night", "2")));
+        run.call("GET /v1/reservations/{reservation_id}", "reservation_id", draft(run, guest));
+        run.call("POST /v1/reservations", "reservation_id", draft(run, guest), "account_id", "ann");
+        run.call("POST /v1/reservations", "reservation_id", draft(run, guest), "return_url", "https://inn.example/");
+        run.call("POST /v1/reservations/{reservation_id}/cancel", "reservation_id", draft(run, Map.of("name", "Al")));
+        run.call("GET " + hotel + "/reservations", "hotel_id", "h", "date", "2027-03-01");
+        run.call("GET /v1/reservations", "email", "bo@example.org");
+        assertEquals(
+                List.of(),
+                run.call("DELETE " + hotel + "/taxes", "hotel_id", "h").get("taxes"));
+        return run.answersMet();
+    }
+
+    private static Object draft(ScriptedRun run, Map<String, String> guest) {
+        return run.call(
+                        "POST /v1/reservations/draft",
+                        "hotel_id",
+                        "h",
+                        "room_type",
+                        "a",
+                        "check_in",
+                        "2027-03-01",
+                        "check_out",
+                        "2027-03-02",
+                        "guest",
+                        guest)
+                .get("reservation_id");
     }
 }

@@ -27,16 +27,19 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
 
     /** Calls {@code PUT /v1/...} with names and values of fields; the answer as text. */
     public String call(String endpoint, Object... fields) {
+        return JsonText.of(answer(endpoint, fields));
+    }
+
+    Answer answer(String endpoint, Object... fields) {
         Map<String, Object> raw = new LinkedHashMap<>();
         for (int i = 0; i < fields.length; i += 2) {
             raw.put((String) fields[i], fields[i + 1]);
         }
         Endpoint<S> found = endpoint(endpoint);
         Read<Request> read = ReadRequest.read(0, live.shared(), found.fields(), raw);
-        return JsonText.of(
-                read instanceof Read.Bad<Request> bad
-                        ? bad.why()
-                        : call(found.verb(), ((Read.Good<Request>) read).value()));
+        return read instanceof Read.Bad<Request> bad
+                ? bad.why()
+                : call(found.verb(), ((Read.Good<Request>) read).value());
     }
 
     private Answer call(Verb<S> verb, Request request) {
@@ -74,7 +77,7 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
         return live.survey(((Verb.Scan<S>) verb).survey().apply(request));
     }
 
-    private Endpoint<S> endpoint(String words) {
+    Endpoint<S> endpoint(String words) {
         return feature.endpoints().stream()
                 .filter(endpoint -> words.equals(endpoint.method() + " " + endpoint.path()))
                 .findFirst()

@@ -288,7 +288,7 @@ public final class FeatureContract {
                 : Optional.empty();
     }
 
-    private static void conforms(Endpoint<?> endpoint, Verb.Single<?> verb, Answer answer, Set<String> met) {
+    static void conforms(Endpoint<?> endpoint, Verb.Single<?> verb, Answer answer, Set<String> met) {
         JsonText.of(answer);
         if (answer instanceof Answer.Accepted accepted) {
             Answer.Success kind = accepted.success();
