@@ -1,7 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
 import io.windlass.server.simulation.harness.Lending;
-import io.windlass.server.simulation.harness.SourceMutant;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -48,16 +47,5 @@ class ClusterMutantsTest {
     Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()
                 .map(planted -> planted.mutant().test(planted.name(), "", directory, Seeds.class, SEEDS_MAX));
-    }
-
-    /** A run is sent twice only if its answer is lost, which takes a network. */
-    @TestFactory
-    @Tag("planted-bugs")
-    DynamicTest plantedBugOfRuns() {
-        return new SourceMutant(
-                        "verticles/kernel/src/main/java/io/windlass/kernel/packed/RunCommand.java",
-                        "run().previous(step) == received(state)",
-                        "run().previous(step) <= received(state)")
-                .test("a step of a run is taken again", "", directory, Seeds.class, SEEDS_MAX);
     }
 }

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * @param features of every partition
  * @param deciders where each partition is decided
  */
-record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.Post> deciders) implements Carrier {
+record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.Post> deciders, Lending lending)
+        implements Carrier {
     /** Starts checking the partition after each commit. */
     void begin(Clock clock) {
         List<Consumer<Partition>> couriers = features.stream()
@@ -68,7 +69,7 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
                     replies[index] = reply;
                     open[0]--;
                     if (open[0] == 0) {
-                        life.post(here -> onReplies.accept(List.of(replies)));
+                        life.post(here -> onReplies.accept(lending.delivered(List.of(replies))));
                     }
                 });
             }

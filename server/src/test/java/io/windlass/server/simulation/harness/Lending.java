@@ -44,6 +44,11 @@ public interface Lending {
         return false;
     }
 
+    /** The replies to a delivery from one partition to another; none if they are lost. */
+    default List<Reply> delivered(List<Reply> replies) {
+        return replies;
+    }
+
     /** Supplies parts without a bug. */
     final class Honest implements Lending {}
 }

@@ -183,7 +183,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
             lives.get(i).begin(partitions.get(i), begun::ready);
             lives.get(i).stirred(guests);
             if (lives.size() > 1 || lending.hasOrders()) {
-                new Couriers(lives.get(i), features, alone ? lives : deciders).begin(clock);
+                new Couriers(lives.get(i), features, alone ? lives : deciders, lending).begin(clock);
             }
         }
     }
@@ -299,7 +299,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
             Life life = life(witness, world, raft);
             life.begin(partition(life, features, world, raft), () -> {});
             life.stirred(guests);
-            new Couriers(life, features, neighbours.deciders()).begin(clock);
+            new Couriers(life, features, neighbours.deciders(), lending).begin(clock);
             return life;
         }
 
