@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.client.Await;
 import io.windlass.base.client.FreePort;
 import io.windlass.edge.access.KeySecret;
 import io.windlass.server.it.harness.Client;
@@ -112,6 +113,9 @@ public final class ProductionCluster implements AutoCloseable {
         for (int node : NODES) {
             running.put(node, change.apply(launches.get(node - 1)).start());
         }
+        // The others would wait in vain for a node that has ended, and their output does not say why.
+        Await.until(() -> running.values().stream().anyMatch(server -> server.isReady() || !server.isAlive()));
+        running.values().forEach(server -> assertTrue(server.isAlive(), server::stderr));
         running.values().forEach(RunningServer::awaitReady);
     }
 

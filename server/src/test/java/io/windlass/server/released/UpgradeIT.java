@@ -61,7 +61,10 @@ class UpgradeIT {
         cluster = new ProductionCluster(directory);
         Path checkout = from.checkout();
         UnaryOperator<Launch> newer = launch -> launch.with("groups.money.partitions=" + partitions);
-        UnaryOperator<Launch> older = launch -> newer.apply(launch).from(checkout);
+        // With several event loops, 0.2.0 often fails to open its binary port with TLS.
+        UnaryOperator<Launch> older = launch -> newer.apply(launch)
+                .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=2")
+                .from(checkout);
         cluster.start(older);
         for (MainFlow flow : MainFlow.values()) {
             traffic.add(new FlowTraffic(flow, () -> serving(flow)));

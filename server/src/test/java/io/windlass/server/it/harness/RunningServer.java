@@ -62,6 +62,10 @@ public final class RunningServer implements AutoCloseable {
         return process.pid();
     }
 
+    public boolean isReady() {
+        return address.isDone();
+    }
+
     public boolean isAlive() {
         return process.isAlive();
     }
