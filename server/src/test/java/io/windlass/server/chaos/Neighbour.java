@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
 import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.RunningServer;
 import java.io.IOException;
@@ -63,7 +64,7 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
         Runnable client = () -> {
             while (payers.answers() < answersMin
                     || !(isRefused.get() || (!fillsDisk && payers.answers() >= answersMax))) {
-                if (!flood.request().test(sent.getAndIncrement())) {
+                if (!flood.request().test(sent.getAndIncrement()) && (!fillsDisk || reportsFullDisk(http))) {
                     isRefused.set(true);
                 }
             }
@@ -76,7 +77,6 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
                 .forEach(CompletableFuture::join);
         long p99 = payers.takeP99Micros();
         if (fillsDisk) {
-            assertTrue(http.get("/health/ready?system=queue").expect(507).body().contains("disk"));
             http.get("/health/ready?system=wallet").expect(200);
         }
         flood.delete().accept(sent.get());
@@ -90,5 +90,11 @@ record Neighbour(Path mount, List<String> settings, String heap, int answersMin,
                 isRefused.get(),
                 p99,
                 (double) p99 / idleMicros);
+    }
+
+    /** A refusal can pass again, so the queue's flood goes on until the node names the disk. */
+    private static boolean reportsFullDisk(Client http) {
+        Got ready = http.get("/health/ready?system=queue");
+        return ready.status() == 507 && ready.body().contains("disk");
     }
 }
