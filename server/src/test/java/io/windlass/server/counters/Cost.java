@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Locale;
 
-/** What each operation costs today, and by how many percent it may cost more. A gain lowers its value here. */
+/** The cost of each operation, and the percentage by which it may rise. A gain lowers its value here. */
 enum Cost {
     // Bytes that all threads of a default node allocate for one operation.
     BINARY_TRANSFER_ALLOCATED(1_010, 15),

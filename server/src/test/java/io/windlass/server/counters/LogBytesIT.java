@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a real node logs for an operation. Headers do not count, since timing decides the number of frames. */
+/** The log bytes of an operation. Headers do not count, since timing decides the number of frames. */
 class LogBytesIT {
     private static final int COUNT = 40;
     private static final String PAYMENT = """
