@@ -27,6 +27,11 @@ final class ProviderKeys {
         }
         Egress egress = new Egress(out.vertx(), out.egress(), new HttpClientOptions(), new PoolOptions());
         return () -> egress.request(Principal.OWNER, HttpMethod.GET, jwt.keys(), KEYS_MILLIS)
-                .compose(request -> request.send().compose(response -> ResponseBody.read(response, KEYS_BYTES_MAX)));
+                .compose(request -> {
+                    Future<Buffer> keys =
+                            request.response().compose(response -> ResponseBody.read(response, KEYS_BYTES_MAX));
+                    request.end();
+                    return keys;
+                });
     }
 }

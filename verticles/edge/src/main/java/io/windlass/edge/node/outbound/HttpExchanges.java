@@ -101,10 +101,16 @@ public final class HttpExchanges {
 
         Future<T> hop(String url, HttpMethod method, int redirects) {
             return egress.request(call.tenant(), method, url, timeoutMillis, prepared.tls())
-                    .compose(request -> send(request, url).compose(answer -> read(answer, url, redirects)));
+                    .compose(request -> {
+                        // The reader comes first: on another thread than the connection's, a quick response would end
+                        // unread.
+                        Future<T> read = request.response().compose(answer -> read(answer, url, redirects));
+                        send(request, url);
+                        return read;
+                    });
         }
 
-        private Future<HttpClientResponse> send(HttpClientRequest request, String url) {
+        private void send(HttpClientRequest request, String url) {
             // A response that never ends must not keep its connection after the time-out.
             result.onFailure(failure -> request.reset());
             call.headers().forEach(request::putHeader);
@@ -114,9 +120,11 @@ public final class HttpExchanges {
             } else {
                 request.headers().remove(HttpHeaders.AUTHORIZATION);
             }
-            return request.getMethod().equals(HttpMethod.GET)
-                    ? request.send()
-                    : request.send(Buffer.buffer(call.body()));
+            if (request.getMethod().equals(HttpMethod.GET)) {
+                request.end();
+            } else {
+                request.end(Buffer.buffer(call.body()));
+            }
         }
 
         /** Whether {@code url} has the host of the call, and TLS if the call has. */
