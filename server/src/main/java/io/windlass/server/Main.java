@@ -3,6 +3,8 @@ package io.windlass.server;
 import ch.qos.logback.classic.LoggerContext;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.server.admin.NewKey;
 import io.windlass.server.config.FileLimit;
 import io.windlass.server.config.GroupCounts;
@@ -76,6 +78,7 @@ public final class Main {
                 && !config.http().keys().isEmpty()) {
             LOG.warn("the payment sandbox is on, so test cards pay: set psp to stripe or none");
         }
+        JournalReplay.run(disk);
         if (config.peers().listenHost().isPresent()) {
             OwnName.await(config.peers().listenHost().get());
         }
@@ -168,7 +171,7 @@ public final class Main {
      * Describes {@code problem}, including its class name unless it is a plain {@code IOException}.
      */
     private static String words(Throwable problem) {
-        boolean isSentence = problem.getClass() == IOException.class;
+        boolean isSentence = problem.getClass() == IOException.class || problem instanceof DamagedLogException;
         return isSentence ? problem.getMessage() : problem.toString();
     }
 

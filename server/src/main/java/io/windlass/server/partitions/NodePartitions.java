@@ -17,6 +17,7 @@ import io.windlass.server.config.PartitionGroup;
 import io.windlass.server.replica.HostedPartition;
 import io.windlass.server.replica.NodePartition;
 import io.windlass.server.replica.ReplicaStatus;
+import io.windlass.server.replica.ReplicaThreads;
 import io.windlass.server.replica.Restarts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,6 +47,7 @@ public final class NodePartitions {
     private final GroupCounts counts;
     private final NodeService service;
     private final Replicas maker;
+    private final ReplicaThreads threads;
     private final Map<PartitionGroup, Future<Void>> founded = new ConcurrentHashMap<>();
     private final NodePlacement placement;
     private final Map<Integer, NodePartition> all = new ConcurrentSkipListMap<>();
@@ -65,6 +67,7 @@ public final class NodePartitions {
         this.counts = counts;
         this.service = maker.service();
         this.maker = maker;
+        this.threads = maker.threads(sends -> peers.ifPresent(network -> network.execute(sends)));
     }
 
     /**
@@ -199,7 +202,7 @@ public final class NodePartitions {
         follow();
         NodePartition partition = all.get(number);
         PartitionGroup group = config.groups().having(number).orElseThrow();
-        HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group));
+        HostedPartition replica = maker.of(partition.verticle(), seat, placement.share(group), threads);
         replica.watch().whenBack(() -> align(group));
         partition
                 .start(replica, () -> openings.forEach(OpenGroup::look))

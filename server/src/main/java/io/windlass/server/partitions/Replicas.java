@@ -1,11 +1,12 @@
 package io.windlass.server.partitions;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.NodeResources;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.Stalls;
+import io.windlass.edge.node.hosting.RaftVerticle;
 import io.windlass.edge.node.routing.NodeService;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
@@ -18,6 +19,7 @@ import io.windlass.server.replica.HostedPartition;
 import io.windlass.server.replica.PartitionMeters;
 import io.windlass.server.replica.PartitionWatch;
 import io.windlass.server.replica.PreferredLeader;
+import io.windlass.server.replica.ReplicaThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -66,7 +68,8 @@ public record Replicas(
     }
 
     /** A replica that has not been deployed, one of {@code share} of its group on this node. */
-    HostedPartition of(PartitionVerticle partition, ReplicaPlacement placement, IntSupplier share) {
+    HostedPartition of(
+            PartitionVerticle partition, ReplicaPlacement placement, IntSupplier share, ReplicaThreads threads) {
         int number = partition.settings().number();
         PeerConfig peers = config.peers();
         PartitionMeters meters =
@@ -77,7 +80,11 @@ public record Replicas(
                 vertx,
                 partition,
                 settings,
-                new Stalls(registry, number),
+                threads.assign(settings.group(), number),
+                Counter.builder("windlass.stalls")
+                        .description("Stalls of the Raft thread of 0.3 s or longer")
+                        .tag("partition", Integer.toString(number))
+                        .register(registry),
                 new PartitionWatch(
                         peers.node(),
                         number,
@@ -86,5 +93,13 @@ public record Replicas(
                         settings.limits().budget().tables(),
                         onDiskFailure),
                 new PreferredLeader(number, peers.node(), peers.names(), isReachable));
+    }
+
+    /** The threads for all replicas; none has started. */
+    ReplicaThreads threads(Consumer<Runnable> network) {
+        return new ReplicaThreads(
+                vertx,
+                name -> new RaftVerticle(
+                        name, machine, network, () -> service.format().inUse()));
     }
 }

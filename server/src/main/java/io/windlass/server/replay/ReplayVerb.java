@@ -3,6 +3,7 @@ package io.windlass.server.replay;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.store.StoredView;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.LogReplay;
 import io.windlass.kernel.ports.ReadableDisk;
@@ -57,6 +58,10 @@ public final class ReplayVerb extends Subcommand {
         SortedMap<Integer, List<Feature<?>>> partitions = ReplayedFeatures.of(disk);
         if (partitions.isEmpty()) {
             throw new IOException(directory + " is no data directory of a node: name one with --data");
+        }
+        if (!new FileView(directory).isInUse() && JournalReplay.isNeeded(disk)) {
+            throw new IOException(
+                    "the logs lack writes that the journal has, as after a power failure: start the node once");
         }
         if (options.verify()) {
             verify(partitions.keySet());

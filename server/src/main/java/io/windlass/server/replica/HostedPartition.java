@@ -1,20 +1,15 @@
 package io.windlass.server.replica;
 
-import io.vertx.core.Deployable;
+import io.micrometer.core.instrument.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.windlass.edge.node.hosting.LoopVerticle;
 import io.windlass.edge.node.hosting.PartitionSettings;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.edge.node.hosting.Stalls;
-import io.windlass.kernel.raft.RaftConsensus;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 
-/** One replica with its threads, from its start until it stops or moves to another node. */
+/** One replica, from its start until it stops or moves to another node. */
 public final class HostedPartition {
     private static final long AGAIN_MILLIS = 50;
     private static final long LOOK_MILLIS = 5;
@@ -23,16 +18,14 @@ public final class HostedPartition {
     private static final long HAND_OVER_MILLIS = 2_000;
 
     private final Vertx vertx;
-    private final int number;
-    private final LoopVerticle raft;
-    private final Stalls stalls;
-    private final LoopVerticle reader;
-    private final LoopVerticle history;
+
+    private final ReplicaThreads.Assigned threads;
+    private final Counter stalls;
     private final PartitionVerticle partition;
     private final PartitionWatch watch;
     private final PreferredLeader preference;
     private final PartitionSettings settings;
-    private final List<String> threads = new CopyOnWriteArrayList<>();
+
     private final ReplicaLag lag = new ReplicaLag();
     private volatile boolean hasEnded;
 
@@ -41,14 +34,12 @@ public final class HostedPartition {
             Vertx vertx,
             PartitionVerticle partition,
             PartitionSettings settings,
-            Stalls stalls,
+            ReplicaThreads.Assigned threads,
+            Counter stalls,
             PartitionWatch watch,
             PreferredLeader preference) {
         this.vertx = vertx;
-        this.number = settings.number();
-        this.raft = new LoopVerticle("raft-" + number);
-        this.reader = new LoopVerticle("reader-" + number);
-        this.history = new LoopVerticle("history-" + number);
+        this.threads = threads;
         this.stalls = stalls;
         this.partition = partition;
         this.settings = settings;
@@ -69,9 +60,8 @@ public final class HostedPartition {
     /** Begins recovery. */
     Future<Void> deploy() {
         watch.show(lag);
-        return Future.all(deployLoop(raft), deployLoop(reader), deployLoop(history))
-                .compose(done -> partition.attach(
-                        new PartitionVerticle.Replica(raft, reader, history, settings, watch, RaftConsensus::new)));
+        return partition.attach(new PartitionVerticle.Replica(
+                threads.raft(), threads.reader(), threads.history(), settings, watch, threads.raft()::member));
     }
 
     /** Completes when the partition has a leader and this replica has caught up. */
@@ -82,7 +72,7 @@ public final class HostedPartition {
                     catchUp(caughtUp);
                     return caughtUp.future();
                 })
-                .onSuccess(done -> stalls.watch(raft));
+                .onSuccess(done -> threads.raft().stalls().add(stalls));
     }
 
     /**
@@ -130,10 +120,11 @@ public final class HostedPartition {
     /** Ends a replica that has moved away; completes when none of its threads touches a file. */
     Future<Void> end() {
         hasEnded = true;
+        threads.raft().stalls().remove(stalls);
         return partition
                 .detach()
-                .compose(
-                        done -> Future.all(threads.stream().map(vertx::undeploy).toList()))
+                .compose(done ->
+                        Future.all(threads.reader().close(), threads.history().close()))
                 .onSuccess(done -> watch.close())
                 .mapEmpty();
     }
@@ -146,10 +137,5 @@ public final class HostedPartition {
                 vertx.setTimer(AGAIN_MILLIS, timer -> catchUp(caughtUp));
             }
         });
-    }
-
-    /** When the node stops, the threads outlive the replica until Vert.x itself is closed. */
-    private Future<String> deployLoop(Deployable loop) {
-        return vertx.deployVerticle(loop).onSuccess(threads::add);
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.server.replica;
 
 import io.windlass.kernel.archive.DamagedArchiveException;
 import io.windlass.kernel.log.DamagedLogException;
+import io.windlass.kernel.log.JournalFailedException;
 import io.windlass.kernel.ports.StoredFileException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,6 +37,7 @@ public record PartitionFailure(Throwable cause) {
     /** Whether a write found no free block, which resolves as data is deleted. */
     boolean isOutOfSpace() {
         return cause instanceof IOException
+                && !(cause instanceof JournalFailedException)
                 && NO_SPACE.matcher(String.valueOf(cause.getMessage())).find();
     }
 

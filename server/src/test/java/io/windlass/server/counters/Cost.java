@@ -21,18 +21,18 @@ enum Cost {
     PAYMENT_EVENTS(12, 3),
 
     // Three simulated nodes together: a frame of one transfer.
-    FRAME_MESSAGES(7.87, 5),
-    FRAME_WRITES(6, 5),
+    FRAME_MESSAGES(7.53, 5),
+    FRAME_WRITES(3, 5),
     FRAME_SYNCS(3, 5),
     SLOW_FOLLOWER_BYTES_READ(0, 15),
 
     // The same: a transfer between random accounts, from 64 clients.
     ONE_PARTITION_MESSAGES(0.135, 10),
-    ONE_PARTITION_WRITES(0.189, 10),
+    ONE_PARTITION_WRITES(0.095, 10),
     ONE_PARTITION_SYNCS(0.095, 10),
-    TWELVE_PARTITIONS_MESSAGES(4.0, 10),
-    TWELVE_PARTITIONS_WRITES(5.62, 10),
-    TWELVE_PARTITIONS_SYNCS(2.81, 10),
+    TWELVE_PARTITIONS_MESSAGES(3.86, 10),
+    TWELVE_PARTITIONS_WRITES(3.97, 10),
+    TWELVE_PARTITIONS_SYNCS(1.19, 10),
 
     // The same: an idle second with 12 partitions. The allocated bytes include the simulator's own.
     IDLE_MESSAGES(552, 10),

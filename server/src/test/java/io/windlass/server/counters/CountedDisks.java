@@ -59,6 +59,12 @@ final class CountedDisks implements Lending {
             super.write(offset, source);
         }
 
+        /** A store into memory is no write of a file. */
+        @Override
+        public void writeMapped(long offset, ByteBuffer source) throws IOException {
+            super.write(offset, source);
+        }
+
         @Override
         public void sync() throws IOException {
             syncs++;

@@ -20,7 +20,11 @@ final class ClusterMutants {
                     RAFT + "FrameMachine.java",
                     "if (index > deliveredIndex) {",
                     "if (index >= deliveredIndex) {"),
-            planted("an append is answered before it is synced", RAFT + "FrameStore.java", "guarded(log::flush);", ""),
+            planted(
+                    "an append is answered before it is synced",
+                    RAFT + "FrameStore.java",
+                    "library.link().hold();",
+                    ""),
             planted(
                     "what a new leader replaces stays in the log",
                     RAFT + "FrameStore.java",

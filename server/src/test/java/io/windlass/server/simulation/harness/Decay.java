@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.harness;
 
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.simulation.wallet.Ledger;
 import java.util.List;
@@ -54,6 +55,12 @@ final class Decay {
      * of a process.
      */
     void takeBackTheInvisible() {
+        for (String path : List.copyOf(disk.damaged())) {
+            if (path.startsWith(JournalReplay.DIRECTORY) && Evidence.looksTorn(disk.content(path))) {
+                trace.add("taken back: " + path);
+                disk.repair(path);
+            }
+        }
         for (Ledger ledger : ledgers) {
             String directory = "partitions/" + ledger.partition() + "/";
             for (String path : List.copyOf(disk.damaged())) {

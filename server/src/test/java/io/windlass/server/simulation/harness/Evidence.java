@@ -1,6 +1,7 @@
 package io.windlass.server.simulation.harness;
 
 import io.windlass.base.wire.Hashes;
+import io.windlass.kernel.log.JournalBatch;
 import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.kernel.simulation.SimulatedDisk.Content;
@@ -50,6 +51,16 @@ final class Evidence {
             }
         }
         return evidence.lowestDamaged > evidence.lastCommitted || evidence.lowestDamaged <= evidence.commitIndex;
+    }
+
+    /** True if the last batch of a journal is damaged, which no later one shows to have been synced. */
+    static boolean looksTorn(Content journal) {
+        return !journal.isLost()
+                && JournalBatch.readAll(ByteBuffer.wrap(journal.before())).stream()
+                        .skip(1)
+                        .reduce((earlier, later) -> later)
+                        .filter(last -> journal.isDamaged(last.at(), last.end()))
+                        .isPresent();
     }
 
     private void segment(String path, Content content) {

@@ -3,7 +3,10 @@ package io.windlass.server.simulation.harness;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.log.Journal;
+import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
@@ -16,6 +19,7 @@ import io.windlass.kernel.simulation.SimulatedDisk;
 import io.windlass.server.simulation.wallet.Ledger;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +46,8 @@ public final class NodeUnderTest implements Service, Caller.Site {
     private Runnable whileDown = () -> {};
     private Optional<Up> up = Optional.empty();
     private final List<SimulatedLoop> loops = new ArrayList<>();
+    private SimulatedLoop raftLoop;
+    private RaftRounds rounds;
     private int boots;
 
     /** A machine that is off, with an empty disk. */
@@ -156,6 +162,23 @@ public final class NodeUnderTest implements Service, Caller.Site {
         disk.restart();
         loops.clear();
         Disk lent = lending.disk(disk);
+        int boot = boots;
+        raftLoop = loop(() -> isUp() && boots == boot);
+        rounds = new RaftRounds(raftLoop, Runnable::run, new Journal(lent, chance.fork(), drawn.journal()));
+        startProcess(lent);
+        try {
+            // No task of the process has run yet.
+            JournalReplay.run(lent);
+        } catch (IOException e) {
+            if (isUp()) {
+                excuses.stopped(e, scheduler.now());
+                loops.forEach(loop -> loop.stall(Scheduler.SECOND * 3_600));
+                onFailure.run();
+            }
+        }
+    }
+
+    private void startProcess(Disk lent) {
         Guests guests = new Guests(drawn.rounds());
         List<Feature<?>> features = new ArrayList<>(lending.features());
         features.add(guests);
@@ -189,12 +212,11 @@ public final class NodeUnderTest implements Service, Caller.Site {
     }
 
     private PartitionPorts ports(Disk lent, int link, BooleanSupplier isAlive) {
-        return new PartitionPorts(
-                lent, clock, chance, loop(isAlive), loop(isAlive), loop(isAlive), neighbours.link(link));
+        return new PartitionPorts(lent, clock, chance, loop(isAlive), raftLoop, loop(isAlive), neighbours.link(link));
     }
 
     private Life life(Witness witness, PartitionPorts world, RaftSettings raft) {
-        Consensus consensus = lending.consensus(new RaftConsensus(world, raft));
+        Consensus consensus = lending.consensus(new RaftConsensus(world, raft, rounds));
         // The faults may begin after the boot.
         Runnable failed = () -> onFailure.run();
         return new Life(witness, consensus, world.partitionLoop(), failed, scheduler.now());

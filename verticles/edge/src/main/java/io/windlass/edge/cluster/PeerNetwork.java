@@ -74,6 +74,11 @@ public final class PeerNetwork implements PeerCalls {
         return deployed.map(vertx::undeploy).orElse(Future.succeededFuture());
     }
 
+    /** Runs a task on the loop of a started network. What it sends to one peer leaves in one write. */
+    public void execute(Runnable task) {
+        verticle.execute(task);
+    }
+
     /** Returns a link to the other replicas of {@code partition}. */
     public ReplicaLink link(int partition) {
         return new PartitionLink(partition, this, arrivals);

@@ -65,6 +65,10 @@ final class PeerVerticle extends VerticleBase implements Incoming.Owner {
         return client.close();
     }
 
+    void execute(Runnable task) {
+        context.runOnContext(nothing -> task.run());
+    }
+
     /** The port on which it listens once it is deployed. */
     int port() {
         return port;

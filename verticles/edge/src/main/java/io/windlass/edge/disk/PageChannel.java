@@ -27,6 +27,7 @@ final class PageChannel implements Closeable {
     private final ByteBuffer page = ByteBuffer.allocateDirect(WholePages.BYTES);
     private long zerosFrom = Long.MAX_VALUE;
     private long sizeSeen;
+    private ByteBuffer mapping = ByteBuffer.allocate(0);
 
     private PageChannel(FileChannel cached, Optional<WholePages> direct) {
         this.cached = cached;
@@ -135,14 +136,33 @@ final class PageChannel implements Closeable {
             direct.get().forget();
             at = writeLarge(direct.get(), source, at);
         }
+        writeCached(source, at);
+    }
+
+    /** Stores {@code source} into a mapping of the file, which the collector releases. */
+    void writeMapped(ByteBuffer source, long offset) throws IOException {
+        long end = offset + source.remaining();
+        if (end > mapping.capacity() || !isOpen()) {
+            mapping = cached.map(FileChannel.MapMode.READ_WRITE, 0, size());
+        }
+        direct.ifPresent(WholePages::forget);
+        mapping.position((int) offset).put(source);
+        zerosFrom = Math.max(zerosFrom, WholePages.next(end));
+    }
+
+    /** Writes all that remains of the source through the page cache. */
+    void writeCached(ByteBuffer source, long offset) throws IOException {
+        direct.ifPresent(WholePages::forget);
+        long at = offset;
         long end = at + source.remaining();
         long lastPage = WholePages.begin(end);
         if (lastPage < zerosFrom || lastPage == end) {
-            writeCached(source, at, source.remaining());
+            writePart(source, at, source.remaining());
         } else {
-            at = writeCached(source, at, (int) Math.max(0, lastPage - at));
+            at = writePart(source, at, (int) Math.max(0, lastPage - at));
             writeWithZeros(source, at);
         }
+        zerosFrom = Math.max(zerosFrom, WholePages.next(end));
     }
 
     /**
@@ -153,13 +173,13 @@ final class PageChannel implements Closeable {
         if (source.remaining() < LARGE_BYTES) {
             return offset;
         }
-        long from = writeCached(source, offset, (int) (WholePages.next(offset) - offset));
+        long from = writePart(source, offset, (int) (WholePages.next(offset) - offset));
         int count = (int) WholePages.begin(source.remaining());
         pages.write(part(source, count), from);
         return from + count;
     }
 
-    private long writeCached(ByteBuffer source, long at, int count) throws IOException {
+    private long writePart(ByteBuffer source, long at, int count) throws IOException {
         FileChannels.writeFully(cached, part(source, count), at);
         return at + count;
     }
@@ -168,9 +188,7 @@ final class PageChannel implements Closeable {
     private void writeWithZeros(ByteBuffer source, long at) throws IOException {
         long end = Math.min(WholePages.next(at + source.remaining()), sizeFor(at + source.remaining()));
         page.clear().limit((int) (end - at)).put(source);
-        while (page.hasRemaining()) {
-            page.put((byte) 0);
-        }
+        page.put(ZeroFill.zeros(page.remaining()));
         FileChannels.writeFully(cached, page.flip(), at);
     }
 

@@ -50,13 +50,28 @@ final class SegmentFile implements DiskFile {
 
     @Override
     public void write(long offset, ByteBuffer source) throws IOException {
+        reach(offset, source);
+        latch.run(() -> channel.write(source, offset));
+    }
+
+    @Override
+    public void writeCached(long offset, ByteBuffer source) throws IOException {
+        reach(offset, source);
+        latch.run(() -> channel.writeCached(source, offset));
+    }
+
+    @Override
+    public void writeMapped(long offset, ByteBuffer source) throws IOException {
+        reach(offset, source);
+        latch.run(() -> channel.writeMapped(source, offset));
+    }
+
+    /** Waits until the file is filled as far as a write goes. */
+    private void reach(long offset, ByteBuffer source) throws IOException {
         long end = offset + source.remaining();
         Invariant.hold(offset >= 0 && end <= bytes, "a write outside of its file");
-        latch.run(() -> {
-            fill.use(end);
-            fill.upTo(end);
-            channel.write(source, offset);
-        });
+        fill.use(end);
+        latch.run(() -> fill.upTo(end));
     }
 
     @Override

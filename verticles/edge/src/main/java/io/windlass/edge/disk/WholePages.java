@@ -93,9 +93,7 @@ final class WholePages implements Closeable {
         if (holds(page) && from > 0) {
             pages.put(last.slice(from, BYTES - from));
         }
-        while (pages.hasRemaining()) {
-            pages.put((byte) 0);
-        }
+        pages.put(ZeroFill.zeros(pages.remaining()));
     }
 
     private void keepLast(ByteBuffer pages, long from, int end) {

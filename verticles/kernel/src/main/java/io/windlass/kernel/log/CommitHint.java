@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * The newest commit index, overwritten after each sync and never synced itself.
+ * The newest commit index, stored into a mapping after each commit and never synced.
  *
  * <p>Two slots are written in turn, each with a checksum, so that a torn write leaves the other
  * one.
@@ -69,7 +69,7 @@ public final class CommitHint implements Closeable {
     /** Overwrites the older slot. */
     public void write(long commitIndex) throws IOException {
         encode(slot.clear(), commitIndex);
-        file.write((writes++ & 1) * SLOT_BYTES, slot.flip());
+        file.writeMapped((writes++ & 1) * SLOT_BYTES, slot.flip());
     }
 
     @Override

@@ -12,16 +12,24 @@ public final class DamagedLogException extends IOException {
 
     /** Names the file and the offset of the damage, and what to do. */
     public DamagedLogException(String file, long offset, String what) {
-        super("damaged log: "
-                + what
-                + " in file "
-                + file
-                + " at offset "
-                + offset
-                + ". Committed events are affected, so nothing was changed. Restore this"
-                + " file from a backup or from another replica, then start again.");
+        this(file, offset, what, "Restore this file from a backup or from another replica, then start again.");
+    }
+
+    private DamagedLogException(String file, long offset, String what, String advice) {
+        super("damaged log: " + what + " in file " + file + " at offset " + offset
+                + ". Committed events are affected, so nothing was changed. " + advice);
         this.file = file;
         this.damage = what + " in file " + file + " at offset " + offset;
+    }
+
+    /** Damage that keeps a journal from being replayed. No backup and no other node has a copy of a journal. */
+    static DamagedLogException ofJournal(String file, long offset, String what) {
+        return new DamagedLogException(
+                file,
+                offset,
+                what,
+                "In a cluster, empty the data directory of this node and start again: it copies the data from the"
+                        + " others. Restore a single node from a backup.");
     }
 
     /** The damage with its file and offset, without advice. */

@@ -20,17 +20,25 @@ import java.util.TreeSet;
 public final class SegmentedLog implements Closeable {
     private final Disk disk;
     private final LogSettings settings;
+    private final Journal journal;
     private final TreeMap<Long, FrameLocation> recent = new TreeMap<>();
     private ByteBuffer staged;
     private DiskFile file;
+    private String path;
     private long segment;
     private long offset;
     private long written;
-    private boolean dirty;
+    private boolean isClosed;
 
     /** Opens the log for appending at the {@code end} that recovery found. */
     public SegmentedLog(Disk disk, LogSettings settings, LogEnd end) throws IOException {
+        this(disk, settings, end, new Journal(disk, () -> 0, Journal.Settings.OFF));
+    }
+
+    /** The same for a log that shares {@code journal} with others. */
+    public SegmentedLog(Disk disk, LogSettings settings, LogEnd end, Journal journal) throws IOException {
         this.disk = disk;
+        this.journal = journal;
         this.settings = settings;
         this.staged = ByteBuffer.allocateDirect(settings.frameBytesMax());
         if (end.segment() == 0) {
@@ -38,9 +46,11 @@ public final class SegmentedLog implements Closeable {
         } else {
             segment = end.segment();
             offset = end.offset();
-            file = disk.open(settings.path(segment));
+            path = settings.path(segment);
+            file = disk.open(path);
             stageHeader();
         }
+        journal.join();
     }
 
     /** Stages a frame at the end of the log; it is durable after the next {@link #flush}. */
@@ -67,11 +77,22 @@ public final class SegmentedLog implements Closeable {
             file.write(offset, staged.flip());
             staged.clear();
             offset += length;
-            dirty = true;
+            journal.sync(file);
         }
-        if (dirty) {
-            file.sync();
-            dirty = false;
+    }
+
+    /** Like {@link #flush}, but a small write is durable only with the next commit of the journal. */
+    void writeAhead() throws IOException {
+        int length = staged.position();
+        if (length == 0 || isClosed) {
+            return;
+        }
+        if (journal.add(file, new JournalBatch.Write(path, offset, staged.slice(0, length)))) {
+            file.writeCached(offset, staged.flip());
+            staged.clear();
+            offset += length;
+        } else {
+            flush();
         }
     }
 
@@ -105,6 +126,7 @@ public final class SegmentedLog implements Closeable {
     /** Removes the frames from {@code index} on, which must still be tracked. */
     public void truncateFrom(long index) throws IOException {
         flush();
+        journal.release(file);
         FrameLocation from = recent.get(index);
         Invariant.hold(from != null, "an entry below the tracked ones was to be removed");
         TreeSet<Long> later = new TreeSet<>(Set.of(segment));
@@ -138,13 +160,19 @@ public final class SegmentedLog implements Closeable {
         recent.headMap(index, true).clear();
     }
 
+    /** Drops what is staged, and leaves the segments complete without the journal. */
     @Override
     public void close() throws IOException {
-        file.close();
+        isClosed = true;
+        journal.leave();
+        try (DiskFile last = file) {
+            journal.release(last);
+        }
     }
 
     private void roll(long firstIndex) throws IOException {
         flush();
+        journal.release(file);
         long bytes = file.bytes();
         file.close();
         begin(firstIndex, bytes);
@@ -153,14 +181,14 @@ public final class SegmentedLog implements Closeable {
     private void begin(long firstIndex, long previousBytes) throws IOException {
         segment = firstIndex;
         offset = 0;
-        String path = settings.path(firstIndex);
+        path = settings.path(firstIndex);
         boolean exists = disk.list(settings.directory()).contains(SegmentHeader.name(firstIndex));
-        file = exists ? disk.open(path) : create(path, previousBytes);
+        file = exists ? disk.open(path) : create(previousBytes);
         stageHeader();
     }
 
     /** A spare of the full size takes no further space, so a growing log uses one when the disk has none. */
-    private DiskFile create(String path, long previousBytes) throws IOException {
+    private DiskFile create(long previousBytes) throws IOException {
         long bytes = settings.segmentBytesAfter(previousBytes);
         return bytes < settings.segmentBytes() && disk.hasRoom(bytes)
                 ? disk.createWithoutSpares(path, bytes)
@@ -177,7 +205,8 @@ public final class SegmentedLog implements Closeable {
         if (other != segment) {
             file.close();
             segment = other;
-            file = disk.open(settings.path(other));
+            path = settings.path(other);
+            file = disk.open(path);
         }
     }
 

@@ -20,6 +20,16 @@ public interface DiskFile extends DiskReader {
      */
     void write(long offset, ByteBuffer source) throws IOException;
 
+    /** Like {@link #write}, for bytes whose sync is far off: they go to the page cache, and the call does not wait. */
+    default void writeCached(long offset, ByteBuffer source) throws IOException {
+        write(offset, source);
+    }
+
+    /** Like {@link #writeCached}, as a store into a mapping: no system call. For a small file that changes often. */
+    default void writeMapped(long offset, ByteBuffer source) throws IOException {
+        write(offset, source);
+    }
+
     /**
      * Zero-fills the file up to {@code end} (at most its size), so that writes below it cannot run
      * out of space. Returns false if the disk is full; the part already filled stays writable, and

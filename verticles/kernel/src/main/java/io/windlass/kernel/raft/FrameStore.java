@@ -11,7 +11,6 @@ import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.Disk;
-import io.windlass.kernel.ports.PartitionPorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,9 +19,13 @@ import java.util.function.LongSupplier;
 /**
  * The library's store over our log. The first error is reported and latched: every later call
  * fails, because the library itself would log it and go on.
+ *
+ * <p>The library expects {@link #flush} to block, but the sync comes with the end of the round. Until then the replica
+ * is frozen: the current task runs to its end, its messages and notices are held, and no other task begins.
  */
 final class FrameStore implements RaftStore {
     private final Disk disk;
+    private final Library library;
     private final Clock clock;
     private final Notices notices;
     private final String directory;
@@ -35,18 +38,18 @@ final class FrameStore implements RaftStore {
     private boolean failed;
 
     FrameStore(
-            PartitionPorts world,
+            Library library,
             Notices notices,
-            RaftSettings settings,
             SegmentedLog log,
             Tail tail,
             ReplicaRecord saved,
             LongSupplier commitIndex,
             Consumer<Throwable> onError) {
-        this.disk = world.disk();
-        this.clock = world.clock();
+        this.library = library;
+        this.disk = library.world().disk();
+        this.clock = library.world().clock();
         this.notices = notices;
-        this.directory = settings.log().directory();
+        this.directory = library.settings().log().directory();
         this.log = log;
         this.tail = tail;
         this.saved = saved;
@@ -97,6 +100,8 @@ final class FrameStore implements RaftStore {
 
     @Override
     public void persistSnapshotChunk(SnapshotChunk chunk) throws IOException {
+        // The position must not be durable before its frame is.
+        guarded(log::flush);
         long sequence = (Long) chunk.getOperation();
         GroupMembers members = GroupMembers.of(chunk.getGroupMembersView());
         save(saved.withSnapshot(new LogPosition(chunk.getIndex(), chunk.getTerm(), sequence, members)));
@@ -120,14 +125,28 @@ final class FrameStore implements RaftStore {
 
     @Override
     public void flush() throws IOException {
-        long started = clock.monotonicNanos();
-        guarded(log::flush);
+        guarded(() -> {
+            long started = clock.monotonicNanos();
+            library.tasks().pause();
+            library.link().hold();
+            notices.hold();
+            library.rounds()
+                    .sync(
+                            log,
+                            failure -> library.tasks()
+                                    .resume(() -> failure.ifPresentOrElse(onError, () -> synced(started))));
+        });
+    }
+
+    private void synced(long started) {
         tail.flushed();
+        library.link().release();
+        notices.release();
         if (unsyncedBytes > 0) {
             long bytes = unsyncedBytes;
             long nanos = clock.monotonicNanos() - started;
             unsyncedBytes = 0;
-            notices.add(listener -> listener.synced(bytes, nanos));
+            notices.addUnhurried(listener -> listener.synced(bytes, nanos));
         }
     }
 

@@ -6,8 +6,9 @@ import io.microraft.model.log.LogEntry;
 import io.microraft.report.RaftNodeReportListener;
 import io.microraft.transport.Transport;
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.log.RaftRounds;
+import io.windlass.kernel.log.RoundLink;
 import io.windlass.kernel.ports.PartitionPorts;
-import io.windlass.kernel.ports.ReplicaLink;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Random;
@@ -17,11 +18,11 @@ import java.util.concurrent.TimeUnit;
  * Creates MicroRaft nodes. All durations passed to MicroRaft are scaled by ten, see {@link
  * ScaledClock}.
  *
- * @param world supplies the clock, the entropy and the link
+ * @param world supplies the clock and the entropy
  * @param settings the replica's settings
  * @param tasks runs MicroRaft's tasks
  */
-record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks) {
+record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks, RaftRounds rounds, RoundLink link) {
     private static final int PENDING_ENTRIES = 2_000;
     private static final int HEARTBEAT_SECONDS = 1;
 
@@ -41,10 +42,6 @@ record Library(PartitionPorts world, RaftSettings settings, RaftTasks tasks) {
     /** The time as the library counts it. */
     long millis() {
         return new ScaledClock(world.clock()).millis();
-    }
-
-    ReplicaLink link() {
-        return world.link();
     }
 
     Digests digests(String self) {

@@ -23,7 +23,13 @@ final class Notices {
     private final Listener listener;
     private List<Consumer<Listener>> waiting = new ArrayList<>();
     private long weight;
-    private long open;
+    private long deliveredBytes;
+
+    /** Written on the partition's loop only. */
+    private volatile long appliedBytes;
+
+    private int unhurried;
+    private int durable = Integer.MAX_VALUE;
     private boolean isDelivering;
 
     /**
@@ -44,7 +50,7 @@ final class Notices {
 
     /** Whether the partition's backlog has reached its limit. */
     boolean isFull() {
-        return open >= bytesMax;
+        return deliveredBytes - appliedBytes >= bytesMax;
     }
 
     /**
@@ -62,6 +68,27 @@ final class Notices {
         waiting.add(notice);
     }
 
+    /** Adds a notice that is not worth a wake-up, and travels with the next one. */
+    void addUnhurried(Consumer<Listener> notice) {
+        add(notice);
+        unhurried++;
+    }
+
+    /** Marks the notices from now on as depending on a sync. */
+    void hold() {
+        durable = Math.min(durable, waiting.size());
+    }
+
+    /** That sync has succeeded. */
+    void release() {
+        durable = Integer.MAX_VALUE;
+    }
+
+    /** Drops the notices whose sync will never come. */
+    void dropHeld() {
+        waiting.subList(Math.min(durable, waiting.size()), waiting.size()).clear();
+    }
+
     /** Whether the partition is handling a notice, such as a commit. Called on the partition's loop. */
     boolean isDelivering() {
         return isDelivering;
@@ -71,11 +98,11 @@ final class Notices {
     void deliver() {
         long bytes = weight;
         weight = 0;
-        open += bytes;
+        deliveredBytes += bytes;
         if (bytes == 0) {
             deliverBefore(() -> {});
         } else {
-            deliverThen(() -> tasks.enter(() -> open -= bytes));
+            deliverThen(() -> applied(bytes));
         }
     }
 
@@ -89,9 +116,10 @@ final class Notices {
 
     private void deliverBefore(Runnable behind) {
         List<Consumer<Listener>> batch = waiting;
-        if (batch.isEmpty()) {
+        if (batch.size() == unhurried) {
             return;
         }
+        unhurried = 0;
         waiting = new ArrayList<>();
         partitionLoop.execute(() -> {
             isDelivering = true;
@@ -99,5 +127,10 @@ final class Notices {
             isDelivering = false;
             behind.run();
         });
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // It has one writer.
+    private void applied(long bytes) {
+        appliedBytes += bytes;
     }
 }

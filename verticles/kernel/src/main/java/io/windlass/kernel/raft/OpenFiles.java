@@ -1,8 +1,10 @@
 package io.windlass.kernel.raft;
 
+import io.windlass.kernel.log.JournalFailedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,14 +19,18 @@ final class OpenFiles {
         return file;
     }
 
-    /** Closes all files. A failure is only reported, since synced data is safe. */
-    void close() {
+    /** Closes all files, and returns the failure of a journal. Any other is only logged, since synced data is safe. */
+    Optional<Throwable> close() {
+        Optional<Throwable> failure = Optional.empty();
         while (!files.isEmpty()) {
             try {
                 files.pop().close();
+            } catch (JournalFailedException e) {
+                failure = Optional.of(e);
             } catch (IOException e) {
                 LOG.warn("a file of a stopped replica could not be closed", e);
             }
         }
+        return failure;
     }
 }

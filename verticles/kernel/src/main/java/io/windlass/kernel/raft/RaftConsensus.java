@@ -8,6 +8,8 @@ import io.windlass.kernel.log.LogFeed;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogRecovery;
 import io.windlass.kernel.log.LogStart;
+import io.windlass.kernel.log.RaftRounds;
+import io.windlass.kernel.log.RoundLink;
 import io.windlass.kernel.log.SegmentedLog;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.DiskPressure;
@@ -43,6 +45,7 @@ public final class RaftConsensus implements Consensus {
     private final PartitionPorts world;
     private final RaftSettings settings;
     private final RaftTasks tasks;
+    private final RaftRounds rounds;
     private final OpenFiles files = new OpenFiles();
     private Notices notices;
     private RaftRecovery recovery;
@@ -64,7 +67,13 @@ public final class RaftConsensus implements Consensus {
 
     /** A replica that has not started; its files are on {@code world.disk()}. */
     public RaftConsensus(PartitionPorts world, RaftSettings settings) {
+        this(world, settings, RaftRounds.ofOneReplica(world));
+    }
+
+    /** The same for a replica that shares its Raft loop, and the {@code rounds} on it, with others. */
+    public RaftConsensus(PartitionPorts world, RaftSettings settings, RaftRounds rounds) {
         this.world = world;
+        this.rounds = rounds;
         this.settings = settings;
         this.tasks = new RaftTasks(world.raftLoop(), this::afterTasks);
     }
@@ -132,14 +141,16 @@ public final class RaftConsensus implements Consensus {
 
     @Override
     public void stop() {
-        tasks.enter(this::close);
+        world.raftLoop().execute(this::close);
     }
 
-    private void close() {
-        tasks.stop();
-        settings.placement().leads(Optional.empty());
-        world.link().close();
-        files.close();
+    /** Returns the failure of the journal, if the log could not leave it. */
+    private Optional<Throwable> close() {
+        if (tasks.stop()) {
+            settings.placement().leads(Optional.empty());
+            world.link().close();
+        }
+        return files.close();
     }
 
     private void beginRecovery(StartPoint from) throws IOException {
@@ -177,14 +188,14 @@ public final class RaftConsensus implements Consensus {
     private void run(ReplicaRecord record, Tail tail) throws IOException {
         LogEnd end = recovery.end();
         recovery.close();
-        log = files.add(new SegmentedLog(world.disk(), settings.log(), end));
+        log = files.add(new SegmentedLog(world.disk(), settings.log(), end, rounds.journal()));
         tail.recovered(end.index());
         tail.places(log::track);
         LogFeed feed = files.add(new LogFeed(world.disk(), settings.log(), MessageWriter.FRAME_BYTES));
-        FrameStore store = new FrameStore(world, notices, settings, log, tail, record, this::applied, this::fail);
+        Library library = new Library(world, settings, tasks, rounds, new RoundLink(world.link(), rounds));
+        FrameStore store = new FrameStore(library, notices, log, tail, record, this::applied, this::fail);
         notices.add(Listener::recovered);
-        RaftMember running = new RaftMember(
-                new Library(world, settings, tasks), store, tail, feed, new Leadership(notices), notices, this::fail);
+        RaftMember running = new RaftMember(library, store, tail, feed, new Leadership(notices), notices, this::fail);
         Founding begin = new Founding(
                 member, settings, world.link(), tasks, founders -> orFail(() -> founded(store, running, founders)));
         founding = Optional.of(begin);
@@ -303,12 +314,14 @@ public final class RaftConsensus implements Consensus {
         return ofDisk == DiskPressure.CRITICAL && log.preparedBytes() > needed ? DiskPressure.HIGH : ofDisk;
     }
 
-    private void fail(Throwable cause) {
+    private void fail(Throwable reason) {
         if (failed) {
             return;
         }
         failed = true;
-        close();
+        notices.dropHeld();
+        // Files that a replay will write to must be neither replaced nor deleted.
+        Throwable cause = close().orElse(reason);
         Optional<Long> damaged = cause instanceof DamagedLogException damage ? damage.segment() : Optional.empty();
         if (damaged.isPresent() && settings.nodes().size() > 1) {
             replica.ifPresent(any -> notices.add(Listener::refused));

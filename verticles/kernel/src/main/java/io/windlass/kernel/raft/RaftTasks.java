@@ -14,6 +14,8 @@ final class RaftTasks implements RaftNodeExecutor {
     private final Loop loop;
     private final Runnable afterTasks;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> backlog = new ArrayDeque<>();
+    private boolean isPaused;
     private boolean stopped;
 
     RaftTasks(Loop loop, Runnable afterTasks) {
@@ -36,10 +38,29 @@ final class RaftTasks implements RaftNodeExecutor {
         after(loop.nanosToTick(), action);
     }
 
-    /** Discards all queued and future tasks. */
-    void stop() {
+    /** Runs nothing after the current task until {@link #resume}. */
+    void pause() {
+        isPaused = true;
+    }
+
+    /** Runs {@code first}, and then all that has waited, in order. */
+    void resume(Runnable first) {
+        loop.execute(() -> {
+            isPaused = false;
+            run(first);
+            while (!isPaused && !backlog.isEmpty()) {
+                run(backlog.remove());
+            }
+        });
+    }
+
+    /** Discards all queued and future tasks; false if that has happened before. */
+    boolean stop() {
+        boolean wasRunning = !stopped;
         stopped = true;
         waiting.clear();
+        backlog.clear();
+        return wasRunning;
     }
 
     @Override
@@ -61,11 +82,15 @@ final class RaftTasks implements RaftNodeExecutor {
         if (stopped) {
             return;
         }
+        if (isPaused) {
+            backlog.add(action);
+            return;
+        }
         action.run();
-        while (!waiting.isEmpty()) {
+        while (!isPaused && !waiting.isEmpty()) {
             waiting.remove().run();
         }
-        if (!stopped) {
+        if (!stopped && !isPaused) {
             afterTasks.run();
         }
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * A verticle with one thread of its own, whose tasks may block on the disk and still run in order. The thread keeps its
  * own timers: those of a Vert.x worker fire on an event loop, which costs two more wake-ups and may be busy.
  */
-public final class LoopVerticle extends VerticleBase implements Loop {
+public class LoopVerticle extends VerticleBase implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(LoopVerticle.class);
 
     /** All threads of a process tick together, so that their heartbeats share writes to the sockets. */
@@ -54,6 +54,37 @@ public final class LoopVerticle extends VerticleBase implements Loop {
     @Override
     public long nanosToTick() {
         return TICK_NANOS - (System.nanoTime() - FIRST_TICK_NANOS) % TICK_NANOS;
+    }
+
+    /** One replica's use of the thread. */
+    public final class Share implements Loop {
+        private boolean isClosed;
+
+        @Override
+        public void execute(Runnable task) {
+            schedule(task, 0);
+        }
+
+        @Override
+        public void schedule(Runnable task, long delayNanos) {
+            LoopVerticle.this.schedule(
+                    () -> {
+                        if (!isClosed) {
+                            task.run();
+                        }
+                    },
+                    delayNanos);
+        }
+
+        /** Completes when the tasks that wait have run; later ones are dropped. */
+        public Future<Void> close() {
+            Promise<Void> drained = Promise.promise();
+            execute(() -> {
+                isClosed = true;
+                context.runOnContext(drained::complete);
+            });
+            return drained.future();
+        }
     }
 
     private static void run(Runnable task) {

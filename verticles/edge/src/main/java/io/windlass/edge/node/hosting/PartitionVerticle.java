@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * One partition on its event loop. Every node has one for every partition, as long as it runs; the
  * replica in it comes and goes with the placement. A replica's Raft member, its snapshots and the
- * reading of its log have a thread each.
+ * reading of its log run on threads that it shares with other replicas.
  */
 public final class PartitionVerticle extends VerticleBase {
     private final NodeResources machine;
@@ -45,8 +45,7 @@ public final class PartitionVerticle extends VerticleBase {
     private boolean isStopping;
 
     /**
-     * The parts of a replica. Its threads are deployed before it starts, and undeployed after its
-     * end.
+     * The parts of a replica.
      *
      * @param raft the thread of its Raft member and log
      * @param reader the thread that reads and writes its snapshots
@@ -54,9 +53,9 @@ public final class PartitionVerticle extends VerticleBase {
      * @param member makes its Raft member
      */
     public record Replica(
-            LoopVerticle raft,
-            LoopVerticle reader,
-            LoopVerticle history,
+            Loop raft,
+            Loop reader,
+            Loop history,
             PartitionSettings settings,
             PartitionObserver observer,
             BiFunction<PartitionPorts, RaftSettings, Consensus> member) {}
@@ -75,9 +74,9 @@ public final class PartitionVerticle extends VerticleBase {
      */
     public PartitionVerticle(
             NodeResources machine,
-            LoopVerticle raft,
-            LoopVerticle reader,
-            LoopVerticle history,
+            Loop raft,
+            Loop reader,
+            Loop history,
             PartitionSettings settings,
             PartitionObserver observer,
             BiFunction<PartitionPorts, RaftSettings, Consensus> member) {

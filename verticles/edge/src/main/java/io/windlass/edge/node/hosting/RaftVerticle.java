@@ -1,0 +1,66 @@
+package io.windlass.edge.node.hosting;
+
+import io.micrometer.core.instrument.Counter;
+import io.vertx.core.Future;
+import io.windlass.kernel.log.Journal;
+import io.windlass.kernel.log.RaftRounds;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.ports.PartitionPorts;
+import io.windlass.kernel.raft.RaftConsensus;
+import io.windlass.kernel.raft.RaftSettings;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/** A thread that drives the Raft members of many partitions in {@link RaftRounds}, with one journal for their logs. */
+public final class RaftVerticle extends LoopVerticle {
+    private static final int JOURNAL_BLOCK_BYTES = 4_096;
+    private static final int JOURNAL_BLOCKS = 2_048;
+    private static final long STALL_NANOS = 3 * TICK_NANOS;
+
+    private final RaftRounds rounds;
+    private final Set<Counter> stalls = ConcurrentHashMap.newKeySet();
+
+    /**
+     * A thread and a journal with this name.
+     *
+     * @param network runs a task on the loop of the connections to other nodes
+     * @param format the format that the cluster writes
+     */
+    public RaftVerticle(String name, NodeResources machine, Consumer<Runnable> network, IntSupplier format) {
+        super("raft-" + name);
+        var journal = new Journal.Settings(
+                name, JOURNAL_BLOCK_BYTES, JOURNAL_BLOCKS, () -> format.getAsInt() >= Journal.FORMAT);
+        this.rounds = new RaftRounds(this, network, new Journal(machine.disk(), machine.entropy(), journal));
+    }
+
+    @Override
+    public Future<?> start() {
+        watchStalls();
+        return Future.succeededFuture();
+    }
+
+    /** A member that has not started; its Raft loop must be this thread. */
+    public Consensus member(PartitionPorts ports, RaftSettings settings) {
+        return new RaftConsensus(ports, settings, rounds);
+    }
+
+    /** The counters of this thread's stalls, which can cause elections. Each ready replica adds its own. Any thread. */
+    public Set<Counter> stalls() {
+        return stalls;
+    }
+
+    private void watchStalls() {
+        long delayNanos = nanosToTick();
+        long dueNanos = System.nanoTime() + delayNanos;
+        schedule(
+                () -> {
+                    if (System.nanoTime() - dueNanos >= STALL_NANOS) {
+                        stalls.forEach(Counter::increment);
+                    }
+                    watchStalls();
+                },
+                delayNanos);
+    }
+}

@@ -1,0 +1,12 @@
+package io.windlass.kernel.log;
+
+import java.io.IOException;
+
+/** A {@link Journal} cannot be emptied. Its logs may lack frames until the next start of the node replays it. */
+public final class JournalFailedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    JournalFailedException(Throwable cause) {
+        super(cause.getMessage(), cause);
+    }
+}

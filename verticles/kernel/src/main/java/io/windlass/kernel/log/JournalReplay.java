@@ -1,0 +1,120 @@
+package io.windlass.kernel.log;
+
+import io.windlass.kernel.ports.Disk;
+import io.windlass.kernel.ports.DiskFile;
+import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.ReadableDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads the journals that the last process has left. */
+public final class JournalReplay {
+    /** The directory of all journals of a node. */
+    public static final String DIRECTORY = "journal";
+
+    /** The suffix of a marker that tells a lost or blank journal from one that was never finished. */
+    static final String IN_USE = ".in-use";
+
+    private JournalReplay() {}
+
+    /** Repeats the writes of all journals, and deletes them. Runs before any replica starts. */
+    public static void run(Disk disk) throws IOException {
+        for (Map.Entry<String, List<JournalBatch.Write>> segment :
+                bySegment(disk).entrySet()) {
+            try (DiskFile file = disk.open(segment.getKey())) {
+                for (JournalBatch.Write write : segment.getValue()) {
+                    if (write.offset() + write.bytes().remaining() > file.bytes()) {
+                        throw new DamagedLogException(write.path(), file.bytes(), "the segment is cut short");
+                    }
+                    file.writeCached(write.offset(), write.bytes());
+                }
+                file.sync();
+            }
+        }
+        for (String journal : journals(disk)) {
+            disk.unlink(journal + IN_USE);
+            disk.unlink(journal);
+        }
+    }
+
+    /** Whether segments of a stopped node lack bytes that a journal has, as after a power failure. */
+    public static boolean isNeeded(ReadableDisk disk) throws IOException {
+        for (Map.Entry<String, List<JournalBatch.Write>> segment :
+                bySegment(disk).entrySet()) {
+            try (DiskReader reader = disk.reader(segment.getKey())) {
+                for (JournalBatch.Write write : segment.getValue()) {
+                    ByteBuffer stored = ByteBuffer.allocate(write.bytes().remaining());
+                    reader.read(Math.min(write.offset(), reader.bytes()), stored);
+                    if (!stored.flip().equals(write.bytes())) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return false;
+    }
+
+    private static Map<String, List<JournalBatch.Write>> bySegment(ReadableDisk disk) throws IOException {
+        Map<String, List<JournalBatch.Write>> writes = new TreeMap<>();
+        for (String journal : journals(disk)) {
+            for (JournalBatch batch : batches(disk, journal)) {
+                batch.writes()
+                        .forEach(write -> writes.computeIfAbsent(write.path(), any -> new ArrayList<>())
+                                .add(write));
+            }
+        }
+        for (String segment : List.copyOf(writes.keySet())) {
+            if (siblings(disk, segment).isEmpty()) {
+                // An operator has deleted the replica, so that it is rebuilt from its peers.
+                writes.remove(segment);
+            } else {
+                requireFile(disk, segment);
+            }
+        }
+        return writes;
+    }
+
+    private static List<String> journals(ReadableDisk disk) throws IOException {
+        return disk.list(DIRECTORY).stream()
+                .map(name -> DIRECTORY + "/" + name.replace(IN_USE, ""))
+                .distinct()
+                .toList();
+    }
+
+    /** Only the last batch can be torn, since each is synced before the next is written. */
+    private static List<JournalBatch> batches(ReadableDisk disk, String journal) throws IOException {
+        requireFile(disk, journal);
+        List<JournalBatch> batches;
+        try (DiskReader reader = disk.reader(journal)) {
+            ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(reader.bytes()));
+            reader.read(0, content);
+            batches = JournalBatch.readAll(content.flip());
+        }
+        if (batches.isEmpty() && siblings(disk, journal).contains(journal + IN_USE)) {
+            throw DamagedLogException.ofJournal(journal, 0, "the header is unreadable");
+        }
+        int end = 0;
+        for (JournalBatch batch : batches) {
+            if (batch.at() != end) {
+                throw DamagedLogException.ofJournal(journal, end, "a batch is unreadable although later ones follow");
+            }
+            end = batch.end();
+        }
+        return batches;
+    }
+
+    private static void requireFile(ReadableDisk disk, String path) throws IOException {
+        if (!siblings(disk, path).contains(path)) {
+            throw DamagedLogException.ofJournal(path, 0, "the file is missing");
+        }
+    }
+
+    private static List<String> siblings(ReadableDisk disk, String path) throws IOException {
+        String directory = path.substring(0, path.lastIndexOf('/'));
+        return disk.list(directory).stream().map(name -> directory + "/" + name).toList();
+    }
+}
