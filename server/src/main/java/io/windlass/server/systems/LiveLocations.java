@@ -97,7 +97,7 @@ public final class LiveLocations {
                 new SecureRandom().nextInt(),
                 links.apply(PeerLink.SIGNALS.number()),
                 new SystemClock());
-        service.desks().join(vertx, network, features);
+        service.desks().join(network, features);
     }
 
     /** Flushes the queued locations and closes the files. */

@@ -10,7 +10,6 @@ import io.windlass.edge.node.routing.NodeService;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.ports.Clock;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.alertstore.AlertsFeature;
 import io.windlass.metrics.api.SharedRetention;
@@ -30,8 +29,8 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     }
 
     /** Starts executing the partitions' outbound calls. */
-    public void open(Outside outside, Clock clock) {
-        EffectRuns.begin(vertx, service.desks()::partitions, outside, clock);
+    public void open(Outside outside) {
+        service.whenHosted(new EffectRuns(vertx.getOrCreateContext(), outside)::serve);
     }
 
     /** The alert state, which the node's feature of alerts keeps on the log. */

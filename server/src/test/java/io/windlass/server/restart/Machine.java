@@ -20,6 +20,7 @@ import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.RaftSettings;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.server.systems.Features;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -168,7 +169,7 @@ public final class Machine implements PartitionObserver {
     }
 
     private <S> void submitDue(Feature<S> feature) {
-        feature.due(partition.committed(feature), time.epochNanos())
+        feature.due(partition.committed(feature), Deadlines.at(time.epochNanos()))
                 .forEach(command -> submit(feature, command, reply -> {}));
     }
 

@@ -1,19 +1,17 @@
 package io.windlass.server.simulation.harness;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Carrier;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.job.JobRunner;
+import io.windlass.kernel.job.DueCommands;
+import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Clock;
-import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -29,32 +27,17 @@ record Couriers(Life life, List<Feature<?>> features, List<? extends Alignment.P
         implements Carrier {
     /** Starts checking the partition after each commit. */
     void begin(Clock clock) {
-        List<Consumer<Partition>> couriers = features.stream()
+        List<Courier<?>> couriers = features.stream()
                 .filter(ChannelFeature.class::isInstance)
-                .map(feature -> courier((ChannelFeature<?>) feature, clock))
+                .<Courier<?>>map(feature -> courier((ChannelFeature<?>) feature, clock))
                 .toList();
-        List<JobRunner<?>> jobs = new ArrayList<>();
-        features.forEach(feature -> jobs.add(new JobRunner<>(feature, clock, refusal -> {})));
-        life.whenCommitted(here -> {
-            jobs.forEach(runner -> runner.poll(here));
-            couriers.forEach(courier -> courier.accept(here));
-            features.forEach(feature -> submitDue(here, feature, clock.epochNanos()));
-        });
+        Wakeups wakeups = life.whenCommitted(clock, here -> couriers.forEach(courier -> courier.look(here)));
+        couriers.forEach(courier -> wakeups.add(DueCommands.PERIOD_NANOS, courier::retry));
+        var unused = new DueCommands(features, wakeups, clock);
     }
 
-    private static <S> void submitDue(Partition partition, Feature<S> feature, long now) {
-        List<Command<S>> due = new ArrayList<>();
-        partition.ask(
-                feature,
-                (rows, newest) -> {
-                    due.addAll(feature.read(rows, () -> feature.due(rows, now)));
-                    return new Finding.Found<>(Answer.done(out -> {}));
-                },
-                done -> due.forEach(command -> partition.submit(feature, command, reply -> {})));
-    }
-
-    private <S extends ChannelState> Consumer<Partition> courier(ChannelFeature<S> feature, Clock clock) {
-        return new Courier<>(feature, () -> features, this, clock)::look;
+    private <S extends ChannelState> Courier<S> courier(ChannelFeature<S> feature, Clock clock) {
+        return new Courier<>(feature, () -> features, this, clock);
     }
 
     @Override

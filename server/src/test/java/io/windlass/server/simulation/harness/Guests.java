@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -41,7 +42,7 @@ public final class Guests implements Feature<GuestBook> {
 
     private void stir(Life life, Loop loop) {
         if (life.leads() && life.isReady()) {
-            due(life.partition().committed(this), 0)
+            due(life.partition().committed(this), Deadlines.at(0))
                     .forEach(round -> life.partition().submit(this, round, reply -> {}));
             life.partition().tick();
         }
@@ -49,7 +50,7 @@ public final class Guests implements Feature<GuestBook> {
     }
 
     @Override
-    public List<Command<GuestBook>> due(GuestBook committed, long nowNanos) {
+    public List<Command<GuestBook>> due(GuestBook committed, Deadlines deadlines) {
         long next = committed.rounds() + 1;
         long last = Math.min(rounds, next + AT_ONCE - 1);
         return LongStream.rangeClosed(next, last)

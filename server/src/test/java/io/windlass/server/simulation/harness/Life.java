@@ -2,11 +2,13 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.features.wallet.WalletFeature;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.log.DamagedLogException;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Headroom;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.PartitionObserver;
+import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.DelegatingConsensus;
 import io.windlass.kernel.ports.DelegatingListener;
@@ -23,7 +25,6 @@ import java.util.function.Consumer;
  * every proposal and commit to the ledger.
  */
 public final class Life extends DelegatingConsensus implements PartitionObserver, Alignment.Post {
-    private static final long LOOK_NANOS = 250 * Scheduler.MILLI;
 
     private final Witness witness;
     private final Ledger ledger;
@@ -46,6 +47,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
     private int term;
     private int depositions;
     private boolean leads;
+    private Optional<Wakeups> wakeups = Optional.empty();
     private Optional<String> leader = Optional.empty();
     private Consumer<Partition> onCommit = here -> {};
 
@@ -64,10 +66,11 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
         started.start();
     }
 
-    /** Runs an action after each commit and periodically, while the partition leads. */
-    void whenCommitted(Consumer<Partition> action) {
+    /** Runs an action after each commit while the partition leads, and returns the leader's timer. */
+    Wakeups whenCommitted(Clock clock, Consumer<Partition> action) {
         onCommit = action;
-        loop.schedule(this::lookLater, LOOK_NANOS);
+        wakeups = Optional.of(new Wakeups(loop, clock));
+        return wakeups.get();
     }
 
     /** Sets what happens when its group has let the replica go. */
@@ -75,13 +78,9 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
         onRemoved = action;
     }
 
-    private void lookLater() {
-        look();
-        loop.schedule(this::lookLater, LOOK_NANOS);
-    }
-
     private void look() {
         if (leads && !failed) {
+            wakeups.ifPresent(Wakeups::committed);
             onCommit.accept(partition());
             partition().tick();
         }
@@ -341,6 +340,7 @@ public final class Life extends DelegatingConsensus implements PartitionObserver
             term = inTerm;
             note("leading in term " + (term + depositions));
             super.leading(term + depositions);
+            wakeups.ifPresent(timer -> timer.lead(partition()));
         }
 
         @Override

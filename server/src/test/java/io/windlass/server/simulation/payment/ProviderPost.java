@@ -10,6 +10,7 @@ import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.server.simulation.harness.Chance;
 import io.windlass.server.simulation.harness.Life;
 import io.windlass.server.simulation.harness.PageVisits;
@@ -78,7 +79,7 @@ final class ProviderPost {
     }
 
     private <S> List<Effect<S>> built(Feature<S> feature, S rows) {
-        return feature.effects(rows, stage.epochNanos()).stream()
+        return feature.effects(rows, Deadlines.at(stage.epochNanos())).stream()
                 .map(one -> new Effect<>(one.id(), one.call(), one.then()))
                 .toList();
     }

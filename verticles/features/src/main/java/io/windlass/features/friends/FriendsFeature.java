@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.signal.Signals;
@@ -119,12 +120,12 @@ public final class FriendsFeature implements Feature<Friends> {
     }
 
     @Override
-    public List<Command<Friends>> due(Friends committed, long nowNanos) {
+    public List<Command<Friends>> due(Friends committed, Deadlines deadlines) {
         List<Command<Friends>> due = new ArrayList<>();
-        committed.due(nowNanos, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
-        committed.dueOnOneSide(nowNanos, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
+        committed.due(deadlines, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
+        committed.dueOnOneSide(deadlines, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
         committed.deletedAfter(0, DUE_MAX).stream()
-                .filter(user -> user.atNanos() <= nowNanos - rules.inactiveNanos())
+                .filter(user -> deadlines.delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
                 .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
         return due;
     }

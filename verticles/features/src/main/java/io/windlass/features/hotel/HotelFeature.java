@@ -24,6 +24,7 @@ import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -155,12 +156,12 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
     }
 
     @Override
-    public List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
-        return NoteTidings.effects(committed, nowNanos);
+    public List<Effect<Hotels>> effects(Hotels committed, Deadlines deadlines) {
+        return NoteTidings.effects(committed, deadlines);
     }
 
     @Override
-    public List<Command<Hotels>> due(Hotels committed, long nowNanos) {
-        return DueCommands.of(committed, nowNanos, payments.isUpgraded().getAsBoolean());
+    public List<Command<Hotels>> due(Hotels committed, Deadlines deadlines) {
+        return DueCommands.of(committed, deadlines, payments.isUpgraded().getAsBoolean());
     }
 }

@@ -26,6 +26,7 @@ import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.ranks.SortedSets;
@@ -105,8 +106,8 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     }
 
     @Override
-    public List<Command<Leaderboards>> due(Leaderboards committed, long nowNanos) {
-        return KeyCommand.due(committed, nowNanos, tombstonesKept);
+    public List<Command<Leaderboards>> due(Leaderboards committed, Deadlines deadlines) {
+        return KeyCommand.due(committed, deadlines, tombstonesKept);
     }
 
     @Override
@@ -115,8 +116,8 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     }
 
     @Override
-    public List<Effect<Leaderboards>> effects(Leaderboards committed, long nowNanos) {
-        return committed.winners().effects(nowNanos);
+    public List<Effect<Leaderboards>> effects(Leaderboards committed, Deadlines deadlines) {
+        return committed.winners().effects(deadlines);
     }
 
     @Override

@@ -50,6 +50,7 @@ import io.windlass.kernel.protocol.Page;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -198,27 +199,29 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     }
 
     @Override
-    public List<Command<Payments>> due(Payments committed, long nowNanos) {
-        List<Command<Payments>> due = new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).forgotten());
+    public List<Command<Payments>> due(Payments committed, Deadlines deadlines) {
+        List<Command<Payments>> due = new ArrayList<>(new PaymentEffects(committed, settings, deadlines).forgotten());
         committed
                 .lookUps
-                .between(0, 0, nowNanos, DUE_MAX)
+                .due(0, deadlines, DUE_MAX)
                 .forEach(one ->
                         due.add(new ProviderCommand.LookUp(one.id(), one.retry().attempts())));
-        committed.payoutsByTime.between(0, nowNanos, DUE_MAX).stream()
-                .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, nowNanos))
+        committed.payoutsByTime.due(deadlines, DUE_MAX).stream()
+                .filter(one -> one.isReady(committed) && !awaitsSandbox(committed, one, deadlines.nowNanos()))
                 .forEach(one -> due.add(new SellerCommand.EndPayout(one.id())));
         committed
                 .postingsByTime
-                .between(0, nowNanos, DUE_MAX)
+                .due(deadlines, DUE_MAX)
                 .forEach(one -> due.add(
                         new SellerCommand.PostAgain(one.id(), one.retry().attempts())));
-        due.addAll(new ReconciliationSteps(committed, nowNanos).commands(settings.nightly()));
-        due.addAll(FaultCommand.due(committed, nowNanos, DUE_MAX));
-        due.addAll(new StripeCalls(committed, settings, nowNanos).failures());
+        due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
+        due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
+        due.addAll(new StripeCalls(committed, settings, deadlines).failures());
         if (settings.isUpgraded().getAsBoolean()) {
             due.addAll(ModeCommand.due(committed, settings.psp()));
-            due.addAll(committed.archive().due(nowNanos));
+            due.addAll(committed.archive().due(deadlines));
+        } else {
+            deadlines.again();
         }
         return due;
     }
@@ -234,11 +237,11 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     }
 
     @Override
-    public List<Effect<Payments>> effects(Payments committed, long nowNanos) {
-        List<Effect<Payments>> effects = new ArrayList<>(new PaymentEffects(committed, settings, nowNanos).all());
-        effects.addAll(RiskCalls.effects(committed, nowNanos));
-        effects.addAll(new ReconciliationSteps(committed, nowNanos).effects());
-        effects.addAll(new StripeCalls(committed, settings, nowNanos).effects());
+    public List<Effect<Payments>> effects(Payments committed, Deadlines deadlines) {
+        List<Effect<Payments>> effects = new ArrayList<>(new PaymentEffects(committed, settings, deadlines).all());
+        effects.addAll(RiskCalls.effects(committed, deadlines));
+        effects.addAll(new ReconciliationSteps(committed, deadlines).effects());
+        effects.addAll(new StripeCalls(committed, settings, deadlines).effects());
         return effects;
     }
 }

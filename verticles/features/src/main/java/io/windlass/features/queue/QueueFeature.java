@@ -20,6 +20,7 @@ import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.spi.queue.Broker;
@@ -114,13 +115,13 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public List<Command<Topics>> due(Topics committed, long nowNanos) {
-        return QueueTimers.of(committed, nowNanos);
+    public List<Command<Topics>> due(Topics committed, Deadlines deadlines) {
+        return QueueTimers.of(committed, deadlines);
     }
 
     @Override
-    public List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, long nowNanos) {
-        return QueueTimers.fromLog(committed, nowNanos);
+    public List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
+        return QueueTimers.fromLog(committed, deadlines);
     }
 
     @Override
@@ -139,8 +140,8 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public Optional<LogJob<Topics>> dueJob(Topics committed, long nowNanos) {
-        return DueCompactions.find(committed, unpacker, nowNanos);
+    public Optional<LogJob<Topics>> dueJob(Topics committed, Deadlines deadlines) {
+        return DueCompactions.find(committed, unpacker, deadlines);
     }
 
     @Override

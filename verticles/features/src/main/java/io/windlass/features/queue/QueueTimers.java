@@ -29,6 +29,7 @@ import io.windlass.features.queue.transactions.TransactionTimers;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,23 +47,23 @@ final class QueueTimers {
     private static final int PROGRESS_MAX = 50_000;
 
     private final Topics committed;
-    private final long nowNanos;
+    private final Deadlines deadlines;
     private final List<Command<Topics>> due = new ArrayList<>();
 
-    private QueueTimers(Topics committed, long nowNanos) {
+    private QueueTimers(Topics committed, Deadlines deadlines) {
         this.committed = committed;
-        this.nowNanos = nowNanos;
+        this.deadlines = deadlines;
     }
 
-    static List<Command<Topics>> of(Topics committed, long nowNanos) {
-        QueueTimers commands = new QueueTimers(committed, nowNanos);
+    static List<Command<Topics>> of(Topics committed, Deadlines deadlines) {
+        QueueTimers commands = new QueueTimers(committed, deadlines);
         commands.messages();
         commands.indexes();
         commands.groups();
         commands.deadLetters();
-        commands.due.addAll(TransactionTimers.due(committed, nowNanos));
-        commands.due.addAll(OutboxTimers.due(committed, nowNanos));
-        committed.orphans.next().map(RemoveOrphans::new).ifPresent(commands.due::add);
+        commands.due.addAll(TransactionTimers.due(committed, deadlines));
+        commands.due.addAll(OutboxTimers.due(committed, deadlines));
+        committed.orphans.next(deadlines).map(RemoveOrphans::new).ifPresent(commands.due::add);
         return commands.due;
     }
 
@@ -77,12 +78,12 @@ final class QueueTimers {
     }
 
     /** The trims that need the stored part of an index. */
-    static List<LoggedEvents.Maker<Topics>> fromLog(Topics committed, long nowNanos) {
+    static List<LoggedEvents.Maker<Topics>> fromLog(Topics committed, Deadlines deadlines) {
         List<LoggedEvents.Maker<Topics>> trims = new ArrayList<>();
-        for (TopicPartition lane : committed.lanesByDueTime.between(0, nowNanos, MAX)) {
+        for (TopicPartition lane : committed.lanesByDueTime.due(deadlines, MAX)) {
             if (committed.indexes.isStored(lane)) {
                 LaneIndex index = committed.indexes.from(lane, lane.start(), 1);
-                trims.add(log -> TrimStored.of(index, log, nowNanos));
+                trims.add(log -> TrimStored.of(index, log, deadlines.nowNanos()));
             }
         }
         return trims;
@@ -100,22 +101,22 @@ final class QueueTimers {
     }
 
     private void messages() {
-        committed.lanesByDueTime.between(0, nowNanos, MAX).stream()
+        committed.lanesByDueTime.due(deadlines, MAX).stream()
                 .filter(lane -> !committed.indexes.isStored(lane))
                 .map(lane -> new Trim(lane.id()))
                 .forEach(due::add);
-        committed.delayedByTime.between(0, nowNanos, MAX).stream()
+        committed.delayedByTime.due(deadlines, MAX).stream()
                 .map(message -> new Deliver(message.id()))
                 .forEach(due::add);
-        committed.messageIds.due(nowNanos, MAX).stream().map(TurnIds::new).forEach(due::add);
-        List<SentId.Id> ids = committed.sentIdsByEnd.between(0, nowNanos, MAX).stream()
+        committed.messageIds.due(deadlines, MAX).stream().map(TurnIds::new).forEach(due::add);
+        List<SentId.Id> ids = committed.sentIdsByEnd.due(deadlines, MAX).stream()
                 .map(SentId::id)
                 .toList();
         if (!ids.isEmpty()) {
             due.add(new ForgetSentIds(ids));
         }
         List<Producer.Id> producers =
-                committed.producersByUse.between(0, nowNanos - ForgetProducers.IDLE_NANOS, MAX).stream()
+                committed.producersByUse.due(deadlines.delayedBy(ForgetProducers.IDLE_NANOS), MAX).stream()
                         .map(Producer::id)
                         .toList();
         if (!producers.isEmpty()) {
@@ -124,10 +125,10 @@ final class QueueTimers {
     }
 
     private void deadLetters() {
-        committed.readers.progressByDeath.between(0, nowNanos, MAX).stream()
+        committed.readers.progressByDeath.due(deadlines, MAX).stream()
                 .map(progress -> new Bury(progress.id()))
                 .forEach(due::add);
-        List<DeadLetter.Id> over = committed.deadLetters.byEnd.between(0, nowNanos, MAX).stream()
+        List<DeadLetter.Id> over = committed.deadLetters.byEnd.due(deadlines, MAX).stream()
                 .map(DeadLetter::id)
                 .toList();
         if (!over.isEmpty()) {
@@ -148,12 +149,12 @@ final class QueueTimers {
 
     private void groups() {
         ConsumerGroups readers = committed.readers;
-        readers.byDeadline.between(0, nowNanos, MAX).stream()
+        readers.byDeadline.due(deadlines, MAX).stream()
                 .map(group -> over(readers, group))
                 .forEach(due::add);
         Map<Integer, List<String>> silent = new LinkedHashMap<>();
         readers.membersByEnd
-                .between(0, nowNanos, MAX)
+                .due(deadlines, MAX)
                 .forEach(member -> silent.computeIfAbsent(member.id().group(), none -> new ArrayList<>())
                         .add(member.id().member()));
         silent.forEach((group, members) -> readers.byNumber.between(group, group, 1).stream()

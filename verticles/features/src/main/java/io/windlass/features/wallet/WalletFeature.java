@@ -61,6 +61,7 @@ import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -234,8 +235,8 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
 
     /** Returns the commands that release expired holds. */
     @Override
-    public List<Command<Wallets>> due(Wallets committed, long nowNanos) {
-        return Holds.of(committed).over(nowNanos, DUE_MAX).stream()
+    public List<Command<Wallets>> due(Wallets committed, Deadlines deadlines) {
+        return Holds.of(committed).over(deadlines, DUE_MAX).stream()
                 .<Command<Wallets>>map(hold -> new ExpireHold(hold.id()))
                 .toList();
     }

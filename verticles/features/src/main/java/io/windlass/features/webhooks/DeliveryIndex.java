@@ -2,6 +2,7 @@ package io.windlass.features.webhooks;
 
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,21 +73,21 @@ final class DeliveryIndex implements RecordFollower<Delivery> {
     }
 
     /** Returns the due deliveries, at most {@link #AT_ONCE} per webhook. */
-    List<Delivery> due(long nowNanos) {
+    List<Delivery> due(Deadlines deadlines) {
         return lines.values().stream()
                 .flatMap(line -> line.waiting.keySet().stream().limit(AT_ONCE))
-                .filter(place -> place.nanos <= nowNanos)
+                .filter(place -> deadlines.isDue(place.nanos))
                 .map(place -> rows.at(place.row))
                 .toList();
     }
 
     /** Returns finished deliveries that exceed the retention count or age. */
-    List<Delivery> surplus(long nowNanos) {
+    List<Delivery> surplus(Deadlines deadlines) {
         List<Delivery> surplus = new ArrayList<>();
         for (Line line : lines.values()) {
             if (!line.ended.isEmpty()) {
                 Delivery oldest = rows.at(line.ended.firstEntry().getValue());
-                boolean isOld = nowNanos - oldest.news().timeNanos() > KEPT_NANOS;
+                boolean isOld = deadlines.isDue(oldest.news().timeNanos() + KEPT_NANOS + 1);
                 int tooMany = line.ended.size() - KEPT_MAX;
                 line.ended.values().stream()
                         .limit(Math.max(isOld ? 1 : 0, tooMany))

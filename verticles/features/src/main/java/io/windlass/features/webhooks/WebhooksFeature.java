@@ -13,6 +13,7 @@ import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.ports.Entropy;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
@@ -89,10 +90,10 @@ public final class WebhooksFeature implements Feature<Webhooks> {
 
     /** Returns the commands that delete old deliveries and those of removed webhooks. */
     @Override
-    public List<Command<Webhooks>> due(Webhooks committed, long nowNanos) {
+    public List<Command<Webhooks>> due(Webhooks committed, Deadlines deadlines) {
         return Stream.concat(
-                        committed.index.surplus(nowNanos).stream(),
-                        committed.index.due(nowNanos).stream()
+                        committed.index.surplus(deadlines).stream(),
+                        committed.index.due(deadlines).stream()
                                 .filter(delivery ->
                                         committed.webhookOf(delivery).isEmpty()))
                 .<Command<Webhooks>>map(delivery -> new WebhooksCommand.ForgetDelivery(delivery.id()))
@@ -100,10 +101,10 @@ public final class WebhooksFeature implements Feature<Webhooks> {
     }
 
     @Override
-    public List<Effect<Webhooks>> effects(Webhooks committed, long nowNanos) {
-        return committed.index.due(nowNanos).stream()
+    public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
+        return committed.index.due(deadlines).stream()
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
-                        .map(webhook -> send(committed, delivery, webhook, nowNanos)))
+                        .map(webhook -> send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();
     }
 

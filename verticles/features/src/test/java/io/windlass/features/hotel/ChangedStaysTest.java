@@ -8,6 +8,7 @@ import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.hotel.state.Folio;
 import io.windlass.features.hotel.state.Hotel;
 import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -225,7 +226,8 @@ class ChangedStaysTest {
     }
 
     private int announcements() {
-        return NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).size();
+        return NoteTidings.effects(house.committed(), Deadlines.at(Long.MAX_VALUE - 1))
+                .size();
     }
 
     @Test

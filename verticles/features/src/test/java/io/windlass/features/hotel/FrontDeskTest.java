@@ -4,6 +4,7 @@ import static io.windlass.features.hotel.House.has;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.hotel.state.Tidings;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -141,7 +142,7 @@ class FrontDeskTest {
 
         assertEquals(
                 List.of("reservation.paid", "reservation.changed", "reservation.checked_in", "reservation.checked_out"),
-                house.committed().tidings.due(Long.MAX_VALUE - 1, 10).stream()
+                house.committed().tidings.due(Deadlines.at(Long.MAX_VALUE - 1), 10).stream()
                         .map(Tidings::event)
                         .toList());
     }

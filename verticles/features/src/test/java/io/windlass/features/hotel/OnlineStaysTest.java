@@ -7,6 +7,7 @@ import io.windlass.features.hotel.rules.NoteTidings;
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.JsonText;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,7 @@ class OnlineStaysTest {
         house.payments(Duration.ofSeconds(3));
         house.cancel(draft);
 
-        List<String> announced = NoteTidings.effects(house.committed(), Long.MAX_VALUE - 1).stream()
+        List<String> announced = NoteTidings.effects(house.committed(), Deadlines.at(Long.MAX_VALUE - 1)).stream()
                 .map(effect -> JsonText.of(
                         WebhooksFeature.call((Announcement) effect.call()).body()))
                 .toList();

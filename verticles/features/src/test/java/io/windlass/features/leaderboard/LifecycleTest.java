@@ -26,6 +26,7 @@ import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.field.FieldType;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.table.RowType;
 import java.time.Duration;
@@ -237,11 +238,11 @@ class LifecycleTest {
                         group.submit(new Verb.Intent<>(errand.from(), errand.then()));
                     }
                 }
-                for (Effect<Leaderboards> effect : feature.effects(state, Long.MAX_VALUE)) {
+                for (Effect<Leaderboards> effect : feature.effects(state, Deadlines.at(Long.MAX_VALUE))) {
                     webhooks.add(JsonText.of(Answer.done(((Announcement) effect.call()).data())));
                     one.submit(effect.then().apply(CallResult.of(200, JsonMembers.NONE)));
                 }
-                feature.due(state, 0).forEach(one::submit);
+                feature.due(state, Deadlines.at(0)).forEach(one::submit);
                 one.commitAll();
             }
         }

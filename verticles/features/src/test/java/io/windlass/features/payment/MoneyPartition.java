@@ -12,6 +12,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -133,8 +134,9 @@ public final class MoneyPartition {
     /** Lets time pass, decides the due commands, and returns the due requests to the outside. */
     List<Effect<Payments>> pass(long nanos) {
         nowNanos += nanos;
-        payments.read(() -> payments.feature.due(payments.committed, nowNanos)).forEach(payments::submit);
-        return payments.read(() -> payments.feature.effects(payments.committed, nowNanos).stream()
+        payments.read(() -> payments.feature.due(payments.committed, Deadlines.at(nowNanos)))
+                .forEach(payments::submit);
+        return payments.read(() -> payments.feature.effects(payments.committed, Deadlines.at(nowNanos)).stream()
                 .map(one -> new Effect<>(one.id(), one.call(), one.then()))
                 .toList());
     }

@@ -15,6 +15,7 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.record.RecordArchive;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ public final class Shop {
 
     /** The webhooks that wait for subscribers, each as its name and its data. */
     public String announced() {
-        return feature().effects(committed(), node.nowNanos()).stream()
+        return feature().effects(committed(), Deadlines.at(node.nowNanos())).stream()
                 .map(Effect::call)
                 .filter(Announcement.class::isInstance)
                 .map(Announcement.class::cast)

@@ -15,6 +15,7 @@ import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.contract.CalledFeature;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.webhook.StandardWebhooks;
@@ -64,7 +65,7 @@ class WebhooksTest {
     private List<String> send(Duration later, CallResult result) {
         now += later.toNanos();
         Webhooks committed = feature.state(called.live().tables().committed());
-        List<Effect<Webhooks>> effects = feature.effects(committed, now);
+        List<Effect<Webhooks>> effects = feature.effects(committed, Deadlines.at(now));
         effects.forEach(effect -> called.live().submit(effect.then().apply(result)));
         called.live().commitAll();
         return effects.stream().map(effect -> ((HttpCall) effect.call()).url()).toList();
@@ -166,7 +167,7 @@ class WebhooksTest {
         announce("m1", "a");
         Webhooks committed = feature.state(called.live().tables().committed());
         Effect<Webhooks> first =
-                feature.effects(committed, now + 1_000_000_000L).get(0);
+                feature.effects(committed, Deadlines.at(now + 1_000_000_000L)).get(0);
 
         called.call(
                 "POST /v1/webhooks/{webhook_id}/deliveries/{delivery_id}/resend",
@@ -221,7 +222,8 @@ class WebhooksTest {
 
         for (long hours : List.of(23L, 25L)) {
             long nanos = now + Duration.ofHours(hours).toNanos();
-            HttpCall sent = (HttpCall) drawing.effects(committed, nanos).get(0).call();
+            HttpCall sent = (HttpCall)
+                    drawing.effects(committed, Deadlines.at(nanos)).get(0).call();
             List<String> secrets = hours < 24 ? List.of(young, old) : List.of(young);
 
             assertEquals(

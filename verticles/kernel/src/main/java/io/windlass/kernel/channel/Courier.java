@@ -8,6 +8,7 @@ import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.MessageType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,7 +62,17 @@ public final class Courier<S extends ChannelState> {
                 : Optional.empty();
     }
 
-    /** Sends pending messages. Called on the leader after each commit, and periodically. */
+    /** Resends what has failed or timed out, as long as anything is undelivered. A task of the leader's timer. */
+    public void retry(Partition partition, Supplier<Deadlines> deadlines) {
+        look(partition);
+        partition.tick();
+        if (!partition.committed(feature).channels().waiting().isEmpty()
+                || runs.filter(RunCourier::isWaiting).isPresent()) {
+            deadlines.get().again();
+        }
+    }
+
+    /** Sends pending messages. Called on the leader after each commit. */
     public void look(Partition partition) {
         runs.ifPresent(courier -> courier.look(partition));
         long now = clock.monotonicNanos();

@@ -35,6 +35,11 @@ final class RunCourier<S extends ChannelState> {
                 .forEach(peer -> way(peer.partition()).goOn(partition, false));
     }
 
+    /** Whether a run is in flight, or waits for its next attempt. */
+    boolean isWaiting() {
+        return ways.values().stream().anyMatch(way -> way.isResting);
+    }
+
     private void collect(Partition partition) {
         partition.departures().forEach(one -> way(one.receiver()).queue.add(one.run()));
     }
@@ -62,6 +67,7 @@ final class RunCourier<S extends ChannelState> {
             }
             long sent = feature.runPeers(partition.committed(feature)).sent(receiver);
             if (sent <= queue.taken()) {
+                isResting = false;
                 return;
             }
             long own = ++attempt;

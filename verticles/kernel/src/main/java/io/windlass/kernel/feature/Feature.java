@@ -6,6 +6,7 @@ import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
@@ -117,43 +118,40 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     }
 
     /**
-     * The commands that are due. The leader polls several times a second, so a command may be
-     * submitted again before it has committed, and must detect that.
-     *
-     * @param nowNanos nanoseconds since 1970
+     * The commands that are due. The leader asks when it takes over, after a commit has changed a table of the feature's
+     * state, at its {@link Deadlines}, and as long as the answer is not empty. So a command may be submitted again before
+     * it has committed, and must detect that.
      */
-    default List<Command<S>> due(S committed, long nowNanos) {
+    default List<Command<S>> due(S committed, Deadlines deadlines) {
         return List.of();
     }
 
     /**
-     * The due commands that depend on old events. Polled like {@link #due}; each maker runs on a
+     * The due commands that depend on old events. Asked like {@link #due}; each maker runs on a
      * worker, where it reads the log and makes its command.
      */
-    default List<LoggedEvents.Maker<S>> dueFromLog(S committed, long nowNanos) {
+    default List<LoggedEvents.Maker<S>> dueFromLog(S committed, Deadlines deadlines) {
         return List.of();
     }
 
     /**
-     * A long job that is due. Polled like {@link #due} while the feature runs none in the
+     * A long job that is due. Asked like {@link #due} while the feature runs none in the
      * partition.
      */
-    default Optional<LogJob<S>> dueJob(S committed, long nowNanos) {
+    default Optional<LogJob<S>> dueJob(S committed, Deadlines deadlines) {
         return Optional.empty();
     }
 
-    /** The pending {@link Errand commands for other partitions}. Polled like {@link #due}. */
+    /** The pending {@link Errand commands for other partitions}. Asked like {@link #due}. */
     default List<Errand<S>> errands(S committed) {
         return List.of();
     }
 
     /**
-     * The outbound requests that are due, see {@link io.windlass.kernel.effect}. The leader polls
-     * many times a second, so a hundred per call are enough.
-     *
-     * @param nowNanos nanoseconds since 1970
+     * The outbound requests that are due, see {@link io.windlass.kernel.effect}. Asked like {@link #due}, up to
+     * twenty times a second, so a hundred per call are enough.
      */
-    default List<Effect<S>> effects(S committed, long nowNanos) {
+    default List<Effect<S>> effects(S committed, Deadlines deadlines) {
         return List.of();
     }
 

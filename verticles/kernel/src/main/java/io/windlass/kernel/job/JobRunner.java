@@ -9,10 +9,12 @@ import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs the jobs of one feature in one partition, one at a time. Used on the partition's loop.
@@ -31,6 +33,7 @@ public final class JobRunner<S> {
     /** The replica that a step is under way in. */
     private Optional<Partition> busy = Optional.empty();
 
+    private Supplier<Deadlines> deadlines;
     private long restsUntil;
 
     /** Creates a runner; {@code onRefusal} takes the answer that has ended a job early. */
@@ -41,11 +44,14 @@ public final class JobRunner<S> {
         this.restsUntil = clock.monotonicNanos();
     }
 
-    /** Begins a job if one is due and none runs. Called periodically while this node leads. */
-    public void poll(Partition partition) {
+    /** Begins a job if one is due and none runs. */
+    public void poll(Partition partition, Supplier<Deadlines> timer) {
+        deadlines = timer;
         if (busy.isEmpty() && clock.monotonicNanos() - restsUntil >= 0) {
             busy = Optional.of(partition);
             step(partition);
+        } else {
+            deadlines.get().again();
         }
     }
 
@@ -76,7 +82,7 @@ public final class JobRunner<S> {
         Optional<LogJob.Step<S>> step = job.flatMap(one -> one.next(rows, clock.epochNanos()));
         if (step.isEmpty()) {
             end();
-            job = feature.dueJob(rows, clock.epochNanos());
+            job = feature.dueJob(rows, deadlines.get());
             step = job.flatMap(one -> one.next(rows, clock.epochNanos()));
         }
         if (step.isEmpty()) {
@@ -95,6 +101,9 @@ public final class JobRunner<S> {
     private void goOn(Partition partition, Reply reply) {
         if (!busy.equals(Optional.of(partition))) {
             return;
+        }
+        if (!reply.isAccepted()) {
+            deadlines.get().again();
         }
         if (job.isPresent() && !reply.isAccepted()) {
             end();

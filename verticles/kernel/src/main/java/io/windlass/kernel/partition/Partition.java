@@ -165,6 +165,11 @@ public final class Partition implements Consensus.Listener {
         return hosts.of(feature).committed();
     }
 
+    /** A number that rises when a commit changes a table that the state of {@code feature} reads. */
+    public long version(Feature<?> feature) {
+        return hosts.of(feature).version().getAsLong();
+    }
+
     /** The committed events, one after the other. */
     public EventFeed events() {
         return new EventFeed(number, lookup, callbacks);

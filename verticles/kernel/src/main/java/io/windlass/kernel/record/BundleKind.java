@@ -1,6 +1,7 @@
 package io.windlass.kernel.record;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,8 +110,10 @@ public final class BundleKind<K, R> {
     }
 
     /** The committed bundles that should leave memory. */
-    List<BundleName> due(long nowNanos) {
-        return sweep.next((int) main.count(), nowNanos, row -> finished.test(main.at(row), nowNanos)).stream()
+    List<BundleName> due(Deadlines deadlines) {
+        return sweep
+                .next((int) main.count(), deadlines, row -> finished.test(main.at(row), deadlines.nowNanos()))
+                .stream()
                 .map(row -> BundleName.of(number, keyAt(row)))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.record;
 
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -64,6 +65,15 @@ public final class GroupIndex<R> implements RecordFollower<R> {
                 .sorted(Comparator.comparingLong(orderOf))
                 .limit(limit)
                 .toList();
+    }
+
+    /** The first rows of a group whose number is a time that is due. The next later one in memory is a deadline. */
+    public List<R> due(long group, Deadlines deadlines, int limit) {
+        Slot next = slots.higher(new Slot(group, deadlines.nowNanos(), Integer.MAX_VALUE));
+        if (next != null && next.group == group) {
+            deadlines.timer().accept(next.order);
+        }
+        return between(group, 0, deadlines.nowNanos(), limit);
     }
 
     /** The last {@code limit} rows of a group up to {@code to}, and all that tie with them. */

@@ -1,6 +1,7 @@
 package io.windlass.kernel.record;
 
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -188,11 +189,11 @@ public final class RecordArchive {
     }
 
     /** The commands that move committed bundles out of memory. They need format 3. */
-    public <S extends ArchiveState> List<Command<S>> due(long nowNanos) {
+    public <S extends ArchiveState> List<Command<S>> due(Deadlines deadlines) {
         requireFetched();
         List<Command<S>> due = new ArrayList<>();
         for (BundleKind<?, ?> kind : kinds) {
-            List<BundleName> names = kind.due(nowNanos);
+            List<BundleName> names = kind.due(deadlines);
             for (int from = 0; from < names.size(); from += BATCH_BUNDLES) {
                 int to = Math.min(names.size(), from + BATCH_BUNDLES);
                 due.add(new ArchiveCommand.Archive<>(system, List.copyOf(names.subList(from, to))));

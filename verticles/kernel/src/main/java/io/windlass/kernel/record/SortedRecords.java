@@ -1,5 +1,6 @@
 package io.windlass.kernel.record;
 
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
@@ -43,6 +44,20 @@ public final class SortedRecords<R> implements RecordFollower<R> {
                         .limit(limit)
                         .map(entry -> records.at(entry.row))
                         .toList();
+    }
+
+    /** The rows whose sort key is a time that is due, the oldest first. The next later one is a deadline. */
+    public List<R> due(Deadlines deadlines, int limit) {
+        return due(0, deadlines, limit);
+    }
+
+    /** The same without the rows before {@code from}. */
+    public List<R> due(long from, Deadlines deadlines, int limit) {
+        Entry next = entries.higher(new Entry(deadlines.nowNanos(), Integer.MAX_VALUE));
+        if (next != null) {
+            deadlines.timer().accept(next.number);
+        }
+        return between(from, deadlines.nowNanos(), limit);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.windlass.kernel.record;
 
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.RowFollower;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -31,7 +33,9 @@ final class Sweep implements RowFollower {
     /** The tick from which each row may be examined. */
     private long[] readyAt = {};
 
-    private long tick;
+    /** The rows that have changed since the last call, which comes within a tick of a change. */
+    private final BitSet changed = new BitSet();
+
     private int cursor;
 
     Sweep(int kept) {
@@ -39,12 +43,15 @@ final class Sweep implements RowFollower {
     }
 
     /** The numbers of some rows that should leave a table of {@code count} rows. */
-    List<Integer> next(int count, long nowNanos, IntPredicate isFinished) {
-        tick = nowNanos / TICK_NANOS;
+    List<Integer> next(int count, Deadlines deadlines, IntPredicate isFinished) {
+        long tick = deadlines.nowNanos() / TICK_NANOS;
+        changed.stream().forEach(row -> readyAt[row] = tick + REST_TICKS - 1);
+        changed.clear();
         List<Integer> picked = new ArrayList<>();
         if (count - kept <= kept / BATCH_SHARE) {
             return picked;
         }
+        deadlines.again();
         int first = cursor % count;
         int size = Math.min(WINDOW, count);
         long[] ready = new long[size];
@@ -74,7 +81,7 @@ final class Sweep implements RowFollower {
         if (row >= readyAt.length) {
             readyAt = Arrays.copyOf(readyAt, row + row / 2 + 16);
         }
-        readyAt[row] = tick + REST_TICKS;
+        changed.set(row);
     }
 
     @Override
@@ -83,6 +90,7 @@ final class Sweep implements RowFollower {
     @Override
     public void moves(int from, int to, long[] words, int at) {
         readyAt[to] = readyAt[from];
+        changed.set(to, changed.get(from));
     }
 
     @Override

@@ -44,6 +44,7 @@ public final class Tables {
     private final long[] digests;
 
     private final long[] memory;
+    private final long[] versions;
     private final Ageing ageing;
     private final CommittedBytes committedBytes = new CommittedBytes();
     private final DecidedBytes decidedBytes = new DecidedBytes(committedBytes);
@@ -53,6 +54,7 @@ public final class Tables {
         types.stream().sorted(Comparator.comparing(RowType::name)).forEach(this::add);
         this.digests = new long[all.size()];
         this.memory = new long[all.size()];
+        this.versions = new long[all.size()];
         unsettled.set(0, all.size());
         this.ageing = new Ageing(all);
     }
@@ -74,9 +76,15 @@ public final class Tables {
 
     /** The committed rows. Followers and replay write to them directly. */
     public TableSource committed() {
+        return committed(new BitSet());
+    }
+
+    /** The same; {@code used} collects the tables that are asked for, for {@link #version}. */
+    public TableSource committed(BitSet used) {
         return new TableSource() {
             @Override
             public <R> Rows<R> rows(RowType<R> type) {
+                used.set(all.indexOf(named(type)));
                 return typed(named(type).committed());
             }
 
@@ -85,6 +93,15 @@ public final class Tables {
                 return committedBytes;
             }
         };
+    }
+
+    /** A number that rises with each commit that changes one of the tables {@code used}. */
+    public long version(BitSet used) {
+        long sum = 0;
+        for (int table = used.nextSetBit(0); table >= 0; table = used.nextSetBit(table + 1)) {
+            sum += versions[table];
+        }
+        return sum;
     }
 
     /** The types of all tables. Any thread. */
@@ -119,6 +136,7 @@ public final class Tables {
     public void settled() {
         each(unsettled, table -> {
             all.get(table).settled();
+            versions[table]++;
             digests[table] = all.get(table).digest();
         });
         unmeasured.or(unsettled);

@@ -4,6 +4,7 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 
 /**
@@ -41,8 +42,8 @@ public final class WebhookOutbox<K, R extends Record & WebhookOutbox.Pending<R>>
     }
 
     /** Up to {@code limit} webhooks that are due, oldest first. Reads committed rows only. */
-    public List<R> due(long nowNanos, int limit) {
-        return byTime.between(0, nowNanos, limit);
+    public List<R> due(Deadlines deadlines, int limit) {
+        return byTime.due(deadlines, limit);
     }
 
     /** Whether a result ends the delivery: the receiver has taken the webhook or refused it. */

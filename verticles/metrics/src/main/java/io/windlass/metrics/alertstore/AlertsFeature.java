@@ -10,6 +10,7 @@ import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordGlossary;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
@@ -94,7 +95,7 @@ public final class AlertsFeature implements Feature<Alerts> {
 
     /** Has the leader look at the alerts of each tenant, again as soon as it has done so. */
     @Override
-    public List<Effect<Alerts>> effects(Alerts committed, long nowNanos) {
+    public List<Effect<Alerts>> effects(Alerts committed, Deadlines deadlines) {
         return committed.index.tenants().stream().map(AlertsFeature::round).toList();
     }
 

@@ -60,6 +60,10 @@ final class Exporter {
         }
     }
 
+    boolean isInUse() {
+        return !sink.isIdle();
+    }
+
     /** Stops exporting, because the partition is stopping. */
     void end() {
         hasEnded = true;

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.PartitionObserver;
@@ -11,6 +12,7 @@ import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftSettings;
+import io.windlass.kernel.rule.Deadlines;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -59,6 +61,7 @@ final class PartitionRun {
             KnownLeader leadership,
             ReadGate gate,
             Watches watches,
+            Wakeups wakeups,
             PartitionObserver observer,
             Consumer<Partition> onCommit) {}
 
@@ -88,7 +91,8 @@ final class PartitionRun {
                 settings.raft().nodes().size() == 1,
                 lasting.leadership(),
                 lasting.gate(),
-                () -> committed(lasting));
+                () -> committed(lasting),
+                () -> lasting.wakeups().lead(partition()));
         exporters = exporters(machine, settings, lasting.leadership());
         partition = new Partition(
                 settings.number(), settings.features(), world, consensus, log, settings.limits(), lasting.observer());
@@ -123,8 +127,15 @@ final class PartitionRun {
         return consensus.isRecovered();
     }
 
-    /** Exports committed events to the sinks. */
-    void export() {
+    /** Exports, and keeps checking the position of each sink in use, since an outside system can lose data. */
+    void export(Deadlines deadlines) {
+        export();
+        if (exporters.stream().anyMatch(Exporter::isInUse)) {
+            deadlines.again();
+        }
+    }
+
+    private void export() {
         exporters.forEach(exporter -> exporter.look(partition));
     }
 
@@ -148,6 +159,7 @@ final class PartitionRun {
         lasting.watches().committed(partition);
         export();
         if (lasting.leadership().isHere()) {
+            lasting.wakeups().committed();
             lasting.onCommit().accept(partition);
         }
     }

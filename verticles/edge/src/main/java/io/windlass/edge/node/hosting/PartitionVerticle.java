@@ -3,6 +3,8 @@ package io.windlass.edge.node.hosting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.windlass.kernel.job.DueCommands;
+import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Partition;
@@ -30,6 +32,7 @@ public final class PartitionVerticle extends VerticleBase {
     private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
     private final KnownLeader leadership;
     private ReadGate gate;
+    private Wakeups wakeups;
     private DueCommands due;
     private Watches watches;
     private Mailbox<PartitionTask> mailbox;
@@ -99,18 +102,12 @@ public final class PartitionVerticle extends VerticleBase {
                 PartitionTask::bytes,
                 errand -> errand.run(run.orElseThrow().partition()),
                 () -> run.ifPresent(running -> running.partition().tick()));
-        due = new DueCommands(settings.features(), machine.clock());
+        wakeups = new Wakeups(loop, machine.clock());
+        due = new DueCommands(settings.features(), wakeups, machine.clock());
+        wakeups.add(
+                DueCommands.PERIOD_NANOS,
+                (partition, deadlines) -> run.orElseThrow().export(deadlines.get()));
         replica.ifPresent(this::begin);
-
-        long period = TimeUnit.NANOSECONDS.toMillis(DueCommands.PERIOD_NANOS);
-        vertx.setPeriodic(period, timer -> {
-            if (leadership.isHere()) {
-                PartitionRun leading = run.orElseThrow();
-                due.submit(leading.partition());
-                leading.export();
-                onCommit.accept(leading.partition());
-            }
-        });
         return Future.succeededFuture();
     }
 
@@ -163,7 +160,7 @@ public final class PartitionVerticle extends VerticleBase {
                 own.settings(),
                 new PartitionRun.Loops(new ContextLoop(context), own.raft(), own.reader(), own.history()),
                 new PartitionRun.Lasting(
-                        leadership, gate, watches, own.observer(), partition -> onCommit.accept(partition)),
+                        leadership, gate, watches, wakeups, own.observer(), partition -> onCommit.accept(partition)),
                 own.member());
         run = Optional.of(next);
         hasReplica = true;
@@ -193,6 +190,7 @@ public final class PartitionVerticle extends VerticleBase {
     }
 
     private Future<Void> end() {
+        wakeups.stop();
         due.stop();
         return run.map(PartitionRun::end).orElse(Future.succeededFuture());
     }
@@ -274,10 +272,12 @@ public final class PartitionVerticle extends VerticleBase {
         return run.filter(PartitionRun::isReadable).map(PartitionRun::partition);
     }
 
-    /**
-     * Sets a callback that runs on the partition's loop after each commit and several times a
-     * second, while this node leads. Any thread.
-     */
+    /** Lets {@code adder} add tasks for the leader, on the loop of a started partition. Any thread. */
+    public void schedule(Consumer<Wakeups> adder) {
+        context.runOnContext(nothing -> adder.accept(wakeups));
+    }
+
+    /** Sets a callback that runs on the partition's loop after each commit, while this node leads. Any thread. */
     public void whenCommitted(Consumer<Partition> action) {
         onCommit = action;
     }

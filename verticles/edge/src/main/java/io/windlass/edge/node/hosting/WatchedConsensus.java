@@ -14,6 +14,7 @@ final class WatchedConsensus extends DelegatingConsensus {
     private final KnownLeader leadership;
     private final ReadGate gate;
     private final Runnable onCommit;
+    private final Runnable onLeading;
     private final OpenQuestions questions = new OpenQuestions();
     private boolean isRecovered;
 
@@ -23,10 +24,17 @@ final class WatchedConsensus extends DelegatingConsensus {
      * @param isAlone whether the group has no other member
      * @param onCommit called on the partition's loop after each commit
      */
-    WatchedConsensus(Consensus consensus, boolean isAlone, KnownLeader leadership, ReadGate gate, Runnable onCommit) {
+    WatchedConsensus(
+            Consensus consensus,
+            boolean isAlone,
+            KnownLeader leadership,
+            ReadGate gate,
+            Runnable onCommit,
+            Runnable onLeading) {
         super(consensus);
         this.isAlone = isAlone;
         this.onCommit = onCommit;
+        this.onLeading = onLeading;
         this.leadership = leadership;
         this.gate = gate;
     }
@@ -97,6 +105,7 @@ final class WatchedConsensus extends DelegatingConsensus {
         public void leading(int term) {
             super.leading(term);
             leadership.here(term);
+            onLeading.run();
         }
 
         /**

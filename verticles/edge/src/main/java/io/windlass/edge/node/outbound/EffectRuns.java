@@ -1,54 +1,49 @@
 package io.windlass.edge.node.outbound;
 
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.effect.Outside;
-import io.windlass.kernel.ports.Clock;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.job.Wakeups;
+import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Polls the partitions that this node leads for due effects. Used on one event loop. */
+/** Sends the due effects of the partitions that this node leads, from one event loop. */
 public final class EffectRuns {
-    private static final long PERIOD_MILLIS = 50;
+    private static final long PERIOD_NANOS = 50_000_000;
 
+    private final Context context;
     private final Outside outside;
-    private final Clock clock;
-    private final Map<PartitionVerticle, List<EffectRun<?>>> runs = new HashMap<>();
 
-    private EffectRuns(Outside outside, Clock clock) {
+    public EffectRuns(Context context, Outside outside) {
+        this.context = context;
         this.outside = outside;
-        this.clock = clock;
     }
 
-    /**
-     * Starts polling several times a second.
-     *
-     * @param partitions this node's partitions; the list grows as groups are created
-     */
-    public static void begin(Vertx vertx, Supplier<List<PartitionVerticle>> partitions, Outside outside, Clock clock) {
-        EffectRuns runs = new EffectRuns(outside, clock);
-        vertx.setPeriodic(PERIOD_MILLIS, timer -> partitions.get().forEach(runs::tick));
+    /** Begins with the features of {@code partition}. Any thread. */
+    public void serve(PartitionVerticle partition) {
+        partition.schedule(
+                wakeups -> partition.settings().features().forEach(feature -> serve(partition, feature, wakeups)));
     }
 
-    private void tick(PartitionVerticle partition) {
-        if (partition.leadership().isHere()) {
-            runs.computeIfAbsent(partition, this::runsOf).forEach(EffectRun::tick);
-        }
-    }
-
-    private List<EffectRun<?>> runsOf(PartitionVerticle partition) {
-        Context context = Vertx.currentContext();
+    private <S> void serve(PartitionVerticle partition, Feature<S> feature, Wakeups wakeups) {
         Outside onThisLoop = (call, onResult) -> context.runOnContext(nothing -> send(call, onResult));
-        return partition.settings().features().stream()
-                .<EffectRun<?>>map(feature -> new EffectRun<>(new LedFeature<>(partition, feature, clock), onThisLoop))
-                .toList();
+        wakeups.add(feature, PERIOD_NANOS, new Wakeups.Task() {
+            private EffectRun<S> effects;
+
+            @Override
+            public void run(Partition here, Supplier<Deadlines> deadlines) {
+                if (effects == null) {
+                    effects = new EffectRun<>(new LedFeature<>(partition, feature, deadlines), onThisLoop);
+                }
+                effects.tick();
+            }
+        });
     }
 
     private void send(OutboundCall call, Consumer<CallResult> onResult) {

@@ -7,15 +7,17 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.Partition;
-import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.RowNotFetchedException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A feature in a partition. It has no due effects once another node leads. */
-record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock clock) implements EffectRun.Sender<S> {
+record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Supplier<Deadlines> deadlines)
+        implements EffectRun.Sender<S> {
     private static final Answer NOTHING = Answer.done(out -> {});
 
     /** Takes no room in the mailbox from clients; each feature has at most one poll there. */
@@ -33,7 +35,11 @@ record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock cloc
 
     @Override
     public boolean poll(Consumer<List<Effect<S>>> reader) {
-        return partition.send(new Poll(here -> poll(here, reader)));
+        boolean isQueued = partition.send(new Poll(here -> poll(here, reader)));
+        if (!isQueued) {
+            deadlines.get().again();
+        }
+        return isQueued;
     }
 
     /** The partition asks again, with their rows, for the effects that read archived ones. */
@@ -41,11 +47,16 @@ record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock cloc
         here.ask(
                 feature,
                 (rows, now) -> {
-                    reader.accept(due(rows));
+                    List<Effect<S>> due = due(rows);
+                    if (!due.isEmpty()) {
+                        deadlines.get().again();
+                    }
+                    reader.accept(due);
                     return new Finding.Found<>(NOTHING);
                 },
                 reply -> {
                     if (!(reply.answer() instanceof Answer.Accepted)) {
+                        deadlines.get().again();
                         reader.accept(List.of());
                     }
                 });
@@ -54,7 +65,7 @@ record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock cloc
     private List<Effect<S>> due(S rows) {
         try {
             return partition.leadership().isHere()
-                    ? feature.read(rows, () -> feature.effects(rows, clock.epochNanos())).stream()
+                    ? feature.read(rows, () -> feature.effects(rows, deadlines.get())).stream()
                             .map(effect -> checked(effect, rows))
                             .toList()
                     : List.of();
@@ -62,6 +73,7 @@ record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Clock cloc
             throw missing;
         } catch (RuntimeException | Error bug) {
             InternalErrors.EFFECT.add(bug);
+            deadlines.get().again();
             return List.of();
         }
     }

@@ -1,7 +1,5 @@
 package io.windlass.edge.node.routing;
 
-import io.vertx.core.Vertx;
-import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.edge.node.signals.SignalRoutes;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
@@ -13,10 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/**
- * Finds the signal desk of each event loop, and starts the delivery of errands between partitions.
- * Any thread.
- */
+/** Finds the signal desk of each event loop. Any thread. */
 public final class Desks implements DeskFinder {
     private final HostedGroups groups;
     private final ReplyMailboxes callers;
@@ -29,15 +24,10 @@ public final class Desks implements DeskFinder {
         this.service = service;
     }
 
-    /** Starts routing signals and errands; call before the node opens. */
-    public void join(Vertx vertx, SignalRoutes.Network network, List<Feature<?>> features) {
-        Errands.begin(vertx, features, service, groups::of);
-        routes = Optional.of(new SignalRoutes(network, features, groups::of));
-    }
+    /** Starts routing signals; call before the node opens. */
+    public void join(SignalRoutes.Network network, List<Feature<?>> features) {
 
-    /** This node's partitions, across all existing groups. */
-    public List<PartitionVerticle> partitions() {
-        return groups.all();
+        routes = Optional.of(new SignalRoutes(network, features, groups::of));
     }
 
     @Override

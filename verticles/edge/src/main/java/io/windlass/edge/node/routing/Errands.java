@@ -1,95 +1,64 @@
 package io.windlass.edge.node.routing;
 
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.job.Wakeups;
+import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
-/**
- * Delivers commands from partitions that this node leads to other partitions; see {@link Errand}.
- * Used on one event loop.
- */
-final class Errands {
-    private static final long PERIOD_MILLIS = 100;
+/** Delivers the {@link Errand errands} of a feature while this node leads its partition. Used on that loop. */
+final class Errands<S> implements Wakeups.Task {
+    private static final long PERIOD_NANOS = 100_000_000;
 
     private final NodeService service;
-    private final Function<Feature<?>, List<PartitionVerticle>> partitions;
+    private final Feature<S> feature;
+    private boolean isCarrying;
 
-    private Errands(NodeService service, Function<Feature<?>, List<PartitionVerticle>> partitions) {
+    private Errands(NodeService service, Feature<S> feature) {
         this.service = service;
-        this.partitions = partitions;
+        this.feature = feature;
     }
 
-    /** Starts polling for errands several times a second. */
-    static void begin(
-            Vertx vertx,
-            List<Feature<?>> features,
-            NodeService service,
-            Function<Feature<?>, List<PartitionVerticle>> partitions) {
-        Errands errands = new Errands(service, partitions);
-        features.forEach(feature -> errands.begin(vertx, feature));
+    static void serve(PartitionVerticle partition, NodeService service) {
+        partition.schedule(wakeups -> partition
+                .settings()
+                .features()
+                .forEach(feature -> wakeups.add(feature, PERIOD_NANOS, new Errands<>(service, feature))));
     }
 
-    private <S> void begin(Vertx vertx, Feature<S> feature) {
-        Round<S> round = new Round<>(feature);
-        vertx.setPeriodic(PERIOD_MILLIS, timer -> round.begin());
+    @Override
+    public void run(Partition partition, Supplier<Deadlines> deadlines) {
+        List<Errand<S>> errands = isCarrying ? List.of() : feature.errands(partition.committed(feature));
+        if (isCarrying || !errands.isEmpty()) {
+            deadlines.get().again();
+        }
+        if (!errands.isEmpty()) {
+            carry(errands);
+        }
     }
 
-    /** One poll of all partitions of a feature; the next starts only after it has completed. */
-    private final class Round<S> {
-        private final Feature<S> feature;
-        private int open;
+    private void carry(List<Errand<S>> errands) {
+        isCarrying = true;
+        List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
+        errands.forEach(errand -> intents.add(Read.good(new Verb.Intent<>(errand.to(), errand.command()))));
+        service.submitAll(feature, intents, replies -> carried(errands, replies));
+    }
 
-        Round(Feature<S> feature) {
-            this.feature = feature;
-        }
-
-        void begin() {
-            if (open > 0) {
-                return;
-            }
-            for (PartitionVerticle partition : partitions.apply(feature)) {
-                if (partition.leadership().isHere()) {
-                    look(partition);
-                }
+    private void carried(List<Errand<S>> errands, List<Reply> replies) {
+        List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
+        for (int i = 0; i < errands.size(); i++) {
+            if (replies.get(i).isAccepted()) {
+                Errand<S> errand = errands.get(i);
+                intents.add(Read.good(new Verb.Intent<>(errand.from(), errand.then())));
             }
         }
-
-        private void look(PartitionVerticle partition) {
-            Context home = Vertx.currentContext();
-            boolean isAsked = partition.send(here -> {
-                List<Errand<S>> errands = feature.errands(here.committed(feature));
-                home.runOnContext(nothing -> carry(errands));
-            });
-            open += isAsked ? 1 : 0;
-        }
-
-        private void carry(List<Errand<S>> errands) {
-            if (errands.isEmpty()) {
-                open--;
-                return;
-            }
-            List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
-            errands.forEach(errand -> intents.add(Read.good(new Verb.Intent<>(errand.to(), errand.command()))));
-            service.submitAll(feature, intents, replies -> carried(errands, replies));
-        }
-
-        private void carried(List<Errand<S>> errands, List<Reply> replies) {
-            List<Read<Verb.Intent<S>>> intents = new ArrayList<>();
-            for (int i = 0; i < errands.size(); i++) {
-                if (replies.get(i).isAccepted()) {
-                    Errand<S> errand = errands.get(i);
-                    intents.add(Read.good(new Verb.Intent<>(errand.from(), errand.then())));
-                }
-            }
-            service.submitAll(feature, intents, done -> open--);
-        }
+        service.submitAll(feature, intents, done -> isCarrying = false);
     }
 }

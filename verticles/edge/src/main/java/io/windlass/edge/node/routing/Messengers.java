@@ -7,7 +7,7 @@ import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.channel.ChannelState;
 import io.windlass.kernel.channel.Courier;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.partition.Partition;
+import io.windlass.kernel.job.DueCommands;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
@@ -25,17 +25,19 @@ import java.util.function.Supplier;
 record Messengers(HostedGroups groups, Supplier<Forwarding> forwarding) implements Carrier {
     /** Starts delivering the outgoing channel messages of {@code partition}. */
     void serve(PartitionVerticle partition) {
-        List<Consumer<Partition>> couriers = partition.settings().features().stream()
+        List<Courier<?>> couriers = partition.settings().features().stream()
                 .filter(ChannelFeature.class::isInstance)
-                .map(feature -> courier((ChannelFeature<?>) feature))
+                .<Courier<?>>map(feature -> courier((ChannelFeature<?>) feature))
                 .toList();
         if (!couriers.isEmpty()) {
-            partition.whenCommitted(here -> couriers.forEach(courier -> courier.accept(here)));
+            partition.whenCommitted(here -> couriers.forEach(courier -> courier.look(here)));
+            partition.schedule(
+                    wakeups -> couriers.forEach(courier -> wakeups.add(DueCommands.PERIOD_NANOS, courier::retry)));
         }
     }
 
-    private <S extends ChannelState> Consumer<Partition> courier(ChannelFeature<S> feature) {
-        return new Courier<>(feature, this::receivers, this, new SystemClock())::look;
+    private <S extends ChannelState> Courier<S> courier(ChannelFeature<S> feature) {
+        return new Courier<>(feature, this::receivers, this, new SystemClock());
     }
 
     private List<Feature<?>> receivers() {

@@ -33,6 +33,7 @@ public final class NodeService implements Service, RunService {
     private final Desks desks;
     private final Relays relays;
 
+    private volatile Consumer<PartitionVerticle> onHosted = partition -> {};
     private volatile boolean open;
 
     /** Creates the service, which refuses requests until {@link #open}. */
@@ -57,7 +58,16 @@ public final class NodeService implements Service, RunService {
      * the shared tables of the lowest one. Any thread.
      */
     public void host(String group, List<PartitionVerticle> partitions) {
-        relays.host(group, partitions, messengers::serve);
+        relays.host(group, partitions, partition -> {
+            messengers.serve(partition);
+            Errands.serve(partition, this);
+            onHosted.accept(partition);
+        });
+    }
+
+    /** Sets a callback for each partition that this node begins to serve. Call before {@link #host}. */
+    public void whenHosted(Consumer<PartitionVerticle> callback) {
+        onHosted = callback;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.windlass.features.friends.state;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.RowFollower;
 import java.util.Collection;
@@ -125,10 +126,10 @@ public final class FriendGraph implements Circles, RowFollower {
     }
 
     /** Returns up to {@code countMax} friendships whose deadline has passed. */
-    public List<Key> due(long nowNanos, int countMax) {
+    public List<Key> due(Deadlines deadlines, int countMax) {
         return ends.stream()
                 .limit(countMax)
-                .takeWhile(end -> end.atNanos() <= nowNanos)
+                .takeWhile(end -> deadlines.isDue(end.atNanos()))
                 .map(End::key)
                 .toList();
     }

@@ -3,6 +3,7 @@ package io.windlass.features.friends.state;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.ByteStore;
@@ -137,8 +138,8 @@ public final class Friends implements DeletedUser.Source {
     }
 
     /** Returns the friendships in which one user's sharing has expired and the other's has not. */
-    public List<Pair> dueOnOneSide(long nowNanos, int countMax) {
-        return expiriesByTime.between(Long.MIN_VALUE, nowNanos, countMax).stream()
+    public List<Pair> dueOnOneSide(Deadlines deadlines, int countMax) {
+        return expiriesByTime.due(Long.MIN_VALUE, deadlines, countMax).stream()
                 .map(row -> Key.of(row.users().first(), row.users().second()))
                 .flatMap(key -> friendships.find(key).stream())
                 .map(this::pair)
@@ -175,8 +176,8 @@ public final class Friends implements DeletedUser.Source {
     }
 
     /** Returns the friendships that have expired, and those whose tombstones are old. */
-    public List<Pair> due(long nowNanos, int countMax) {
-        return graph.due(nowNanos, countMax).stream()
+    public List<Pair> due(Deadlines deadlines, int countMax) {
+        return graph.due(deadlines, countMax).stream()
                 .map(key -> pair(friendships.find(key).orElseThrow()))
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Night;
 import io.windlass.features.hotel.state.RefusedRefunds;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,15 +15,15 @@ public final class DueCommands {
     private DueCommands() {}
 
     /** The due commands; those that need format 3 only if the cluster {@code isUpgraded}. */
-    public static List<Command<Hotels>> of(Hotels committed, long nowNanos, boolean isUpgraded) {
+    public static List<Command<Hotels>> of(Hotels committed, Deadlines deadlines, boolean isUpgraded) {
         List<Command<Hotels>> due = new ArrayList<>();
-        for (RefusedRefunds.Refused one : committed.refused.due(committed, nowNanos, DUE_MAX)) {
+        for (RefusedRefunds.Refused one : committed.refused.due(committed, deadlines, DUE_MAX)) {
             due.add(
                     one.isFirst()
                             ? new AftermathCommand.NoteRefusedRefund(one.id())
                             : new CancelReservation(one.id(), "", false, List.of()));
         }
-        committed.byEnd.between(0, nowNanos, DUE_MAX).forEach(one -> due.add(new EndDraft(one.id())));
+        committed.byEnd.due(deadlines, DUE_MAX).forEach(one -> due.add(new EndDraft(one.id())));
         if (isUpgraded) {
             List<Night.Id> unpacked = committed.nights.unpacked();
             if (!unpacked.isEmpty()) {
@@ -30,15 +31,17 @@ public final class DueCommands {
             }
             committed
                     .agenda
-                    .releases(nowNanos, DUE_MAX)
+                    .releases(deadlines, DUE_MAX)
                     .map(StayCommand.ReleaseCardMoney::new)
                     .forEach(due::add);
             committed
                     .agenda
-                    .retries(nowNanos, DUE_MAX)
+                    .retries(deadlines, DUE_MAX)
                     .map(StayCommand.RetryOpenRefunds::new)
                     .forEach(due::add);
-            due.addAll(committed.archive().due(nowNanos));
+            due.addAll(committed.archive().due(deadlines));
+        } else {
+            deadlines.again();
         }
         return due;
     }

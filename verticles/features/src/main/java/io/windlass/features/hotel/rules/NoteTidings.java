@@ -5,6 +5,7 @@ import io.windlass.features.hotel.state.Tidings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.webhook.WebhookOutbox;
@@ -16,8 +17,8 @@ public record NoteTidings(long sequence, int attempt, boolean isDone) implements
     private static final int AT_ONCE = 100;
 
     /** The deliveries that are due. */
-    public static List<Effect<Hotels>> effects(Hotels committed, long nowNanos) {
-        return committed.tidings.due(nowNanos, AT_ONCE).stream()
+    public static List<Effect<Hotels>> effects(Hotels committed, Deadlines deadlines) {
+        return committed.tidings.due(deadlines, AT_ONCE).stream()
                 .filter(one -> !one.awaitsRefund(committed))
                 .map(one -> effect(one, committed))
                 .toList();

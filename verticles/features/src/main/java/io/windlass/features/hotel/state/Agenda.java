@@ -3,6 +3,7 @@ package io.windlass.features.hotel.state;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.GroupIndex;
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -22,16 +23,16 @@ public final class Agenda {
     }
 
     /** The reservations whose card money is due for release. */
-    public Stream<Reservation.Id> releases(long nowNanos, int limit) {
+    public Stream<Reservation.Id> releases(Deadlines deadlines, int limit) {
         return Stream.concat(
-                        byRelease.between(0, 0, nowNanos, limit).stream().map(Reservation::id),
-                        foliosByRelease.between(0, 0, nowNanos, limit).stream().map(Folio::id))
+                        byRelease.due(0, deadlines, limit).stream().map(Reservation::id),
+                        foliosByRelease.due(0, deadlines, limit).stream().map(Folio::id))
                 .distinct();
     }
 
     /** The reservations with a movement that is due for another attempt. */
-    public Stream<Reservation.Id> retries(long nowNanos, int limit) {
-        return foliosByRetry.between(0, 0, nowNanos, limit).stream().map(Folio::id);
+    public Stream<Reservation.Id> retries(Deadlines deadlines, int limit) {
+        return foliosByRetry.due(0, deadlines, limit).stream().map(Folio::id);
     }
 
     /** The reservations of a tenant with a movement that is a refused refund. */

@@ -2,6 +2,7 @@ package io.windlass.features.hotel.state;
 
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordFollower;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,13 +52,14 @@ public final class RefusedRefunds implements RecordFollower<Reservation> {
     public record Refused(Reservation.Id id, boolean isFirst) {}
 
     /** The refunds to announce or to retry. */
-    public List<Refused> due(Hotels committed, long nowNanos, int limit) {
+    public List<Refused> due(Hotels committed, Deadlines deadlines, int limit) {
         List<Refused> due = new ArrayList<>();
         for (Map.Entry<Integer, Long> row : rows.entrySet()) {
-            if (row.getValue() <= nowNanos && due.size() < limit) {
+            if (deadlines.isDue(row.getValue()) && due.size() < limit) {
                 Reservation refused = committed.reservations.at(row.getKey());
                 due.add(new Refused(refused.id(), row.getValue() == UNSCHEDULED));
-                row.setValue(nowNanos + PLAN.pauseNanos(refused.money().attempts()));
+                row.setValue(
+                        deadlines.nowNanos() + PLAN.pauseNanos(refused.money().attempts()));
             }
         }
         return due;

@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.rule.Outcome;
@@ -76,12 +77,12 @@ public final class Lifecycle {
     }
 
     /** The commands that the leader sends by itself. Reads committed rows only. */
-    public List<Command<Leaderboards>> due(long nowNanos, int tombstonesKept) {
+    public List<Command<Leaderboards>> due(Deadlines deadlines, int tombstonesKept) {
         return Stream.of(
-                        state.ends().due(nowNanos),
+                        state.ends().due(deadlines),
                         state.tombstones().due(tombstonesKept),
-                        state.winners().due(nowNanos),
-                        state.remains().due())
+                        state.winners().due(deadlines),
+                        state.remains().due(deadlines))
                 .flatMap(List::stream)
                 .toList();
     }

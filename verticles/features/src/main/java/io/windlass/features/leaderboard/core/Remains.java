@@ -8,6 +8,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -87,7 +88,7 @@ public final class Remains {
     }
 
     /** The commands of the next step. Reads committed rows only. */
-    public List<Command<Leaderboards>> due() {
+    public List<Command<Leaderboards>> due(Deadlines deadlines) {
         List<Command<Leaderboards>> due = new ArrayList<>();
         int room = PER_POLL;
         boolean hasScanned = false;
@@ -97,6 +98,7 @@ public final class Remains {
             if (room <= 0 || (isOutside && hasScanned) || state.winners().needs(row)) {
                 continue;
             }
+            deadlines.again();
             hasScanned |= isOutside;
             List<Id128> members = members(row, room);
             for (int i = 0; i < members.size(); i += PER_COMMAND) {

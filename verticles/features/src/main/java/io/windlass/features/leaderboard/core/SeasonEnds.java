@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.RowFollower;
 import java.util.List;
 import java.util.Map;
@@ -39,11 +40,11 @@ public final class SeasonEnds implements RowFollower {
     }
 
     /** The commands that end the seasons whose time is up. */
-    public List<Command<Leaderboards>> due(long nowNanos) {
-        Map<End, CloseSeason> due = ends.headMap(new End(nowNanos, Long.MAX_VALUE));
-        return due.values().stream()
+    public List<Command<Leaderboards>> due(Deadlines deadlines) {
+        return ends.entrySet().stream()
                 .limit(COUNT_MAX)
-                .<Command<Leaderboards>>map(end -> end)
+                .takeWhile(end -> deadlines.isDue(end.getKey().nanos()))
+                .<Command<Leaderboards>>map(Map.Entry::getValue)
                 .toList();
     }
 }

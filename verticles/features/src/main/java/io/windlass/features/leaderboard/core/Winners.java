@@ -11,6 +11,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ public final class Winners {
     }
 
     /** The commands that complete the tallies of this partition alone, or give up others. */
-    public List<Command<Leaderboards>> due(long nowNanos) {
+    public List<Command<Leaderboards>> due(Deadlines deadlines) {
         List<Command<Leaderboards>> due = new ArrayList<>();
         boolean hasScanned = false;
         for (Tally tally : byOpening.between(0, 0, AT_ONCE)) {
@@ -148,11 +149,14 @@ public final class Winners {
                 due.add(new WinnersCommand.PassTally(tally.id, 1, own(row)));
             } else if (!hasScanned) {
                 hasScanned = true;
+                deadlines.again();
                 scan(row).ifPresent(all -> due.add(new WinnersCommand.PassTally(tally.id, 1, all)));
             }
         }
         for (Tally tally : byOpening.between(1, Long.MAX_VALUE, AT_ONCE)) {
-            if (nowNanos - state.season(tally.season).endedAtNanos() > PATIENCE_NANOS) {
+            if (deadlines
+                    .delayedBy(PATIENCE_NANOS)
+                    .isDue(state.season(tally.season).endedAtNanos())) {
                 due.add(new WinnersCommand.ReleaseTally(tally.id, tally.hop));
             }
         }
@@ -181,8 +185,8 @@ public final class Winners {
     }
 
     /** The webhooks that are due. */
-    public List<Effect<Leaderboards>> effects(long nowNanos) {
-        return outbox.due(nowNanos, AT_ONCE).stream().map(this::effect).toList();
+    public List<Effect<Leaderboards>> effects(Deadlines deadlines) {
+        return outbox.due(deadlines, AT_ONCE).stream().map(this::effect).toList();
     }
 
     private Effect<Leaderboards> effect(Unsent one) {

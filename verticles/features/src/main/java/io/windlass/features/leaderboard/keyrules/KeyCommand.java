@@ -13,6 +13,7 @@ import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -37,10 +38,10 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
     }
 
     /** The due commands of leaderboards, and those that delete expired keys and free fields. */
-    static List<Command<Leaderboards>> due(Leaderboards state, long nowNanos, int tombstonesKept) {
-        List<Command<Leaderboards>> due = new ArrayList<>(state.lifecycle().due(nowNanos, tombstonesKept));
+    static List<Command<Leaderboards>> due(Leaderboards state, Deadlines deadlines, int tombstonesKept) {
+        List<Command<Leaderboards>> due = new ArrayList<>(state.lifecycle().due(deadlines, tombstonesKept));
         Keyspace committed = state.keys();
-        for (KeyRow row : committed.expired(nowNanos / 1_000_000, DeleteKey.DUE_MAX)) {
+        for (KeyRow row : committed.expired(deadlines, DeleteKey.DUE_MAX)) {
             due.add(new DeleteKey(row.tenant(), row.id(), true));
         }
         int left = PurgeFields.DUE_FIELDS_MAX;

@@ -6,6 +6,7 @@ import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The hashes and expiries of one partition. A deleted hash loses its name at once and its fields
@@ -97,6 +99,13 @@ public final class Keyspace {
     /** Up to {@code limit} committed keys that have expired at {@code nowMillis}. */
     public List<KeyRow> expired(long nowMillis, int limit) {
         return byExpiry.between(0, Long.MIN_VALUE, nowMillis, limit);
+    }
+
+    /** The same, and the next expiry is a deadline. */
+    public List<KeyRow> expired(Deadlines deadlines, int limit) {
+        long nowMillis = TimeUnit.NANOSECONDS.toMillis(deadlines.nowNanos());
+        deadlines.timer().accept(TimeUnit.MILLISECONDS.toNanos(byExpiry.end(0, nowMillis + 1, 1)));
+        return expired(nowMillis, limit);
     }
 
     /** Up to {@code limit} committed hashes that are deleted and still have fields. */

@@ -6,6 +6,7 @@ import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * Finds the due steps of reconciliation runs. A run compares the sandbox's day in short spans, so
  * that payments go on meanwhile, and then has a worker audit the ledger.
  */
-public record ReconciliationSteps(Payments committed, long nowNanos) {
+public record ReconciliationSteps(Payments committed, Deadlines deadlines) {
     private static final int SPAN_ENTRIES = 1_000;
 
     /** The most days that are caught up after the node was down. */
@@ -33,11 +34,13 @@ public record ReconciliationSteps(Payments committed, long nowNanos) {
     }
 
     private List<Reconciliation> next(Reconciliation.Stage stage) {
-        return committed.reconciliations.byStage.between(stage.code(), 0, nowNanos, 1);
+        return committed.reconciliations.byStage.due(stage.code(), deadlines, 1);
     }
 
     private List<RunCommand.StartNight> nights(LocalTime time) {
-        long yesterday = UtcDay.at(nowNanos - time.toNanoOfDay()).number() - 1;
+        UtcDay today = UtcDay.at(deadlines.nowNanos() - time.toNanoOfDay());
+        deadlines.timer().accept(today.lastNanos() + 1 + time.toNanoOfDay());
+        long yesterday = today.number() - 1;
         return committed.sellersByCurrency.distinct().stream()
                 .map(seller -> seller.id().tenant())
                 .distinct()

@@ -7,6 +7,7 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.Map;
 
@@ -15,8 +16,8 @@ public record RiskCalls(RiskReview review) {
     private static final int AT_ONCE = 100;
 
     /** The requests to risk services that are due. */
-    public static List<Effect<Payments>> effects(Payments committed, long nowNanos) {
-        return committed.risks.reviewsByTime.between(0, nowNanos, AT_ONCE).stream()
+    public static List<Effect<Payments>> effects(Payments committed, Deadlines deadlines) {
+        return committed.risks.reviewsByTime.due(deadlines, AT_ONCE).stream()
                 .map(review -> new RiskCalls(review).effect(committed))
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.windlass.features.payment.state.Refund;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -17,13 +18,13 @@ import java.util.Optional;
 /** Commands that let the sandbox say no later, as real providers do. */
 public sealed interface FaultCommand extends PaymentCommand {
     /** The commands for what the node learns of the sandbox by a look-up. */
-    static List<FaultCommand> due(Payments committed, long nowNanos, int limit) {
+    static List<FaultCommand> due(Payments committed, Deadlines deadlines, int limit) {
         List<FaultCommand> due = new ArrayList<>();
         committed
                 .sandboxChargesByTime
-                .between(0, nowNanos, limit)
+                .due(deadlines, limit)
                 .forEach(charge -> due.add(new FindEntry(charge.id(), charge.sequence())));
-        committed.refundingByTime.between(0, nowNanos, limit).stream()
+        committed.refundingByTime.due(deadlines, limit).stream()
                 .filter(open -> !committed.sessions.contains(
                         committed.refunds.find(open.id()).orElseThrow().payment()))
                 .forEach(open -> due.add(new CompleteRefund(open.id())));

@@ -17,6 +17,7 @@ import io.windlass.kernel.effect.JsonText;
 import io.windlass.kernel.effect.OutboundCall;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.webhook.WebhookOutbox;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
 /**
  * The due webhooks: those of the sandbox, with the configured faults, and those for subscribers.
  */
-public record PaymentEffects(Payments committed, PaymentSettings settings, long nowNanos) {
+public record PaymentEffects(Payments committed, PaymentSettings settings, Deadlines deadlines) {
 
     public static final String SIGNATURE = "Sandbox-Signature";
 
@@ -40,10 +41,10 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
 
     public List<Effect<Payments>> all() {
         List<Effect<Payments>> effects = new ArrayList<>();
-        for (PendingWebhook parcel : committed.parcels.due(nowNanos, AT_ONCE)) {
+        for (PendingWebhook parcel : committed.parcels.due(deadlines, AT_ONCE)) {
             if (!parcel.isFromSandbox()) {
                 effects.add(effect(parcel, "", () -> news(parcel)));
-            } else if (!has(Fault.SILENT) && parcel.retry().firstNanos() + delay(parcel) <= nowNanos) {
+            } else if (!has(Fault.SILENT) && deadlines.isDue(parcel.retry().firstNanos() + delay(parcel))) {
                 effects.add(effect(parcel, "", () -> notice(parcel)));
                 if (has(Fault.TWICE)) {
                     effects.add(effect(parcel, " again", () -> notice(parcel)));
@@ -56,7 +57,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
     /** Commands that drop the webhooks of a silent sandbox. */
     public List<Command<Payments>> forgotten() {
         return has(Fault.SILENT)
-                ? committed.parcels.due(nowNanos, AT_ONCE).stream()
+                ? committed.parcels.due(deadlines, AT_ONCE).stream()
                         .filter(PendingWebhook::isFromSandbox)
                         .<Command<Payments>>map(one -> new ProviderCommand.NoteParcel(
                                 one.id(), one.retry().attempts(), true))
@@ -152,7 +153,7 @@ public record PaymentEffects(Payments committed, PaymentSettings settings, long 
                 data.text("currency", payment.money().code());
             });
         });
-        long time = nowNanos / SECOND;
+        long time = deadlines.nowNanos() / SECOND;
         String signature = ProviderCommand.TakeNotice.sign(payment.checkout().secret(), time + "." + body);
         return new HttpCall(
                 "POST",

@@ -6,15 +6,16 @@ import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The due requests to Stripe, each with the key of the account that holds its money. */
-public record StripeCalls(Payments committed, PaymentSettings settings, long nowNanos) {
+public record StripeCalls(Payments committed, PaymentSettings settings, Deadlines deadlines) {
     /** The requests that the node has a key for. */
     public List<Effect<Payments>> effects() {
-        return Stream.concat(calls(), new StripeReportCalls(committed, settings, nowNanos).feeds())
+        return Stream.concat(calls(), new StripeReportCalls(committed, settings, deadlines).feeds())
                 .flatMap(call -> api(call.account())
                         .map(api -> new Effect<>(call.id(), () -> call.request().apply(api), call.then()))
                         .stream())
@@ -34,9 +35,9 @@ public record StripeCalls(Payments committed, PaymentSettings settings, long now
 
     private Stream<StripeCall> calls() {
         return Stream.of(
-                        new StripeSessionCalls(committed, nowNanos).all(),
-                        new StripeMoneyCalls(committed, nowNanos).all(),
-                        new StripeReportCalls(committed, settings, nowNanos).disputes())
+                        new StripeSessionCalls(committed, deadlines).all(),
+                        new StripeMoneyCalls(committed, deadlines).all(),
+                        new StripeReportCalls(committed, settings, deadlines).disputes())
                 .flatMap(calls -> calls);
     }
 

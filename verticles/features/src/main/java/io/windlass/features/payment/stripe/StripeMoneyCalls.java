@@ -14,6 +14,7 @@ import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -26,15 +27,15 @@ import java.util.stream.Stream;
  * while Stripe keeps the key. It is looked up after that, and after an error of Stripe's: the key
  * would repeat the error, and another key could move the money twice.
  */
-record StripeMoneyCalls(Payments committed, long nowNanos) {
+record StripeMoneyCalls(Payments committed, Deadlines deadlines) {
     private static final int AT_ONCE = 100;
     private static final String REFUNDS = "/v1/refunds";
     private static final String TRANSFERS = "/v1/transfers";
 
     Stream<StripeCall> all() {
         return Stream.concat(
-                committed.refundingByTime.between(0, nowNanos, AT_ONCE).stream().flatMap(open -> refund(open).stream()),
-                committed.transfersByTime.between(0, nowNanos, AT_ONCE).stream().map(this::transfer));
+                committed.refundingByTime.due(deadlines, AT_ONCE).stream().flatMap(open -> refund(open).stream()),
+                committed.transfersByTime.due(deadlines, AT_ONCE).stream().map(this::transfer));
     }
 
     /** The request for a refund; none for one of the sandbox. */
@@ -52,7 +53,7 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
                 committed.stripe.feed(refund.payment()),
                 committed.books.standing(refund).providerId(),
                 committed.books.isOpen(open.id().tenant()),
-                open.isOld(nowNanos));
+                open.isOld(deadlines.nowNanos()));
         // A repeated POST would return the first answer, which stays pending.
         if (answers.isOld
                 || open.hasErred()
@@ -141,7 +142,7 @@ record StripeMoneyCalls(Payments committed, long nowNanos) {
         StripeFeed.Id account = new StripeFeed.Id(
                 open.id().tenant(),
                 committed.books.standing(open.id()).accounts().psp());
-        boolean isOld = open.isOld(nowNanos);
+        boolean isOld = open.isOld(deadlines.nowNanos());
         if (isOld || open.hasErred()) {
             return new StripeCall(name, account, api -> api.get(TRANSFERS + "?transfer_group=" + group), result -> {
                 StripeAnswer answer = StripeAnswer.ofList(result, "payout_id", id);

@@ -9,17 +9,18 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.StripeFeed;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** The due requests that read balance transactions and open disputes. */
-record StripeReportCalls(Payments committed, PaymentSettings settings, long nowNanos) {
+record StripeReportCalls(Payments committed, PaymentSettings settings, Deadlines deadlines) {
     private static final int AT_ONCE = 100;
     private static final int FEEDS_MAX = 10_000;
 
     Stream<StripeCall> feeds() {
-        return committed.stripe.feedsByTime.between(0, nowNanos, FEEDS_MAX).stream()
+        return committed.stripe.feedsByTime.due(deadlines, FEEDS_MAX).stream()
                 .filter(feed -> committed.books.isSorted(feed.id().tenant()))
                 .map(this::page);
     }
@@ -82,7 +83,7 @@ record StripeReportCalls(Payments committed, PaymentSettings settings, long nowN
     }
 
     Stream<StripeCall> disputes() {
-        return committed.disputesByTime.between(0, nowNanos, AT_ONCE).stream().map(this::lookUp);
+        return committed.disputesByTime.due(deadlines, AT_ONCE).stream().map(this::lookUp);
     }
 
     private StripeCall lookUp(Dispute dispute) {

@@ -15,13 +15,14 @@ import io.windlass.features.payment.state.StripeSession.Step;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** The due requests that create, read and expire Checkout sessions at Stripe. */
-record StripeSessionCalls(Payments committed, long nowNanos) {
+record StripeSessionCalls(Payments committed, Deadlines deadlines) {
     private static final int AT_ONCE = 100;
     private static final int REFERENCE_CHARS_MAX = 200;
     private static final long SECOND = 1_000_000_000L;
@@ -35,7 +36,7 @@ record StripeSessionCalls(Payments committed, long nowNanos) {
     private static final String KEY_USED = "idempotency_error";
 
     Stream<StripeCall> all() {
-        return committed.sessionsByTime.between(0, nowNanos, AT_ONCE).stream().map(this::session);
+        return committed.sessionsByTime.due(deadlines, AT_ONCE).stream().map(this::session);
     }
 
     private StripeCall session(StripeSession session) {

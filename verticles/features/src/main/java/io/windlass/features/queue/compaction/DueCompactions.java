@@ -7,7 +7,9 @@ import io.windlass.features.queue.state.TopicConfig;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.query.LogJob;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.spi.queue.Unpacker;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds the lanes that are worth a pass. */
@@ -24,10 +26,17 @@ public final class DueCompactions {
     private DueCompactions() {}
 
     /** The pass that is to run next, if any. */
-    public static Optional<LogJob<Topics>> find(Topics rows, Unpacker unpacker, long nowNanos) {
-        for (TopicPartition lane : rows.someLanes(Hashes.mix(nowNanos), LANES_MAX)) {
+    public static Optional<LogJob<Topics>> find(Topics rows, Unpacker unpacker, Deadlines deadlines) {
+        long nowNanos = deadlines.nowNanos();
+        List<TopicPartition> sample = rows.someLanes(Hashes.mix(nowNanos), LANES_MAX);
+        if (sample.size() == LANES_MAX) {
+            deadlines.again();
+        }
+        for (TopicPartition lane : sample) {
             TopicConfig config = rows.configs.of(lane.id().topic());
             if (config.isCompacted()) {
+                // The dirty ratio rises as messages age.
+                deadlines.again();
                 long pause = Math.min(PAUSE_MILLIS, Math.min(config.segmentMillis(), config.maxCompactionLagMillis()));
                 long oldNanos = nowNanos - BatchLocation.nanos(Math.max(pause, config.minCompactionLagMillis()));
                 boolean hasRested =

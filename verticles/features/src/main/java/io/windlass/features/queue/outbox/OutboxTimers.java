@@ -7,6 +7,7 @@ import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.MessageType;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,12 @@ public final class OutboxTimers {
     private OutboxTimers() {}
 
     /** The commands whose time has come. */
-    public static List<Command<Topics>> due(Topics rows, long nowNanos) {
+    public static List<Command<Topics>> due(Topics rows, Deadlines deadlines) {
         List<Command<Topics>> due = new ArrayList<>();
         for (SendOutbox.Outgoing to : rows.outbox.unconfirmed()) {
             rows.outbox
                     .between(to.log(), Math.max(to.confirmed(), to.overdue()), to.last())
-                    .takeWhile(parcel -> parcel.timeNanos() + OVERDUE_NANOS <= nowNanos)
+                    .takeWhile(parcel -> deadlines.isDue(parcel.timeNanos() + OVERDUE_NANOS))
                     .reduce((earlier, later) -> later)
                     .ifPresent(last -> due.add(new OutboxCommand.RetryParcels(last.serial())));
         }

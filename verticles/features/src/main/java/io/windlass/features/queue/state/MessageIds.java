@@ -3,6 +3,7 @@ package io.windlass.features.queue.state;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Cut;
 import io.windlass.kernel.table.Rows;
@@ -59,8 +60,8 @@ public final class MessageIds {
     }
 
     /** The committed topics whose older generation has expired. */
-    public List<Topic.Id> due(long nowNanos, int limit) {
-        return byDueTime.between(0, nowNanos, limit).stream()
+    public List<Topic.Id> due(Deadlines deadlines, int limit) {
+        return byDueTime.due(deadlines, limit).stream()
                 .flatMap(one -> topics.byNumber.between(one.topic(), one.topic(), 1).stream())
                 .map(Topic::id)
                 .toList();

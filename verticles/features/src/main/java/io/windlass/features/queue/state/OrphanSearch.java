@@ -1,6 +1,7 @@
 package io.windlass.features.queue.state;
 
 import io.windlass.kernel.record.Records;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -39,10 +40,11 @@ public final class OrphanSearch {
     }
 
     /** The orphans in the next slice, if it has any. */
-    public Optional<Orphans> next() {
+    public Optional<Orphans> next(Deadlines deadlines) {
         if (cleanChanges == topics.changes()) {
             return Optional.empty();
         }
+        deadlines.again();
         if (left.isEmpty()) {
             passChanges = topics.changes();
             hasFound = false;

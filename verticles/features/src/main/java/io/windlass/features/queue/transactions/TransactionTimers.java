@@ -6,6 +6,7 @@ import io.windlass.features.queue.state.Transaction;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,15 +17,15 @@ public final class TransactionTimers {
     private TransactionTimers() {}
 
     /** The commands whose time has come. */
-    public static List<Command<Topics>> due(Topics rows, long nowNanos) {
+    public static List<Command<Topics>> due(Topics rows, Deadlines deadlines) {
         List<Command<Topics>> due = new ArrayList<>();
         rows.transactions
                 .idsByDueTime
-                .between(1, nowNanos, DUE_MAX)
+                .due(1, deadlines, DUE_MAX)
                 .forEach(row -> due.add(new CoordinatorCommand.ExpireTransaction(row.id())));
         rows.transactions
                 .enlistmentsByEnd
-                .between(0, nowNanos, DUE_MAX)
+                .due(deadlines, DUE_MAX)
                 .forEach(row -> due.add(new ParticipantCommand.ForgetEnlistment(row.id())));
         return due;
     }

@@ -12,6 +12,7 @@ import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.record.StoredCodes;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.TableSource;
@@ -116,8 +117,8 @@ public final class Holds {
     }
 
     /** Returns up to {@code limit} expired holds, oldest first. Reads committed rows only. */
-    public List<Hold> over(long nowNanos, int limit) {
-        return byExpiry.between(0, nowNanos, limit);
+    public List<Hold> over(Deadlines deadlines, int limit) {
+        return byExpiry.due(deadlines, limit);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,7 @@ class StripePaymentsTest {
     }
 
     private Effect<Payments> refund(long nowNanos) {
-        return shop.feature().effects(shop.committed(), nowNanos).stream()
+        return shop.feature().effects(shop.committed(), Deadlines.at(nowNanos)).stream()
                 .filter(one -> one.id().startsWith("refund"))
                 .findFirst()
                 .orElseThrow();

@@ -5,9 +5,12 @@ import io.windlass.kernel.effect.JsonMembers;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 
@@ -26,18 +29,37 @@ final class Abroad {
     static <S> List<Command<S>> commands(LiveRun<S> run, S committed, long now) {
         Feature<S> feature = run.feature();
         int turn = run.log().size();
-        List<Command<S>> commands = new ArrayList<>(feature.due(committed, now));
-        for (var maker : feature.dueFromLog(committed, now)) {
+        LongSummaryStatistics stated = new LongSummaryStatistics();
+        Deadlines deadlines = new Deadlines(now, stated);
+        List<Command<S>> commands = new ArrayList<>(feature.due(committed, deadlines));
+        for (var maker : feature.dueFromLog(committed, deadlines)) {
             commands.add(maker.make(new ReadLog<>(run, run.log().get(turn - 1).moment())));
         }
         Set<String> ids = new HashSet<>();
         int next = turn;
-        for (Effect<S> effect : feature.effects(committed, now)) {
+        for (Effect<S> effect : feature.effects(committed, deadlines)) {
             if (!ids.add(effect.id())) {
                 throw new AssertionError("two effects have the id " + effect.id());
             }
             commands.add(effect.then().apply(RESULTS.get(next++ % RESULTS.size())));
         }
+        if (commands.isEmpty() && stated.getMin() > now) {
+            requireIdle(
+                    feature,
+                    committed,
+                    Math.min(stated.getMin() - 1, now + Duration.ofDays(3_650).toNanos()));
+        }
         return commands;
+    }
+
+    /** The leader sleeps until the first deadline, so nothing may become due before it. */
+    private static <S> void requireIdle(Feature<S> feature, S committed, long untilNanos) {
+        Deadlines then = Deadlines.at(untilNanos);
+        List<Object> due = new ArrayList<>(feature.due(committed, then));
+        due.addAll(feature.dueFromLog(committed, then));
+        due.addAll(feature.effects(committed, then));
+        if (!due.isEmpty()) {
+            throw new AssertionError("due without a deadline: " + due);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.kernel.feature.contract;
 import io.windlass.kernel.query.LogJob;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ public record DueWork<S>(LiveRun<S> run) {
 
     /** The job that is due now, if any. */
     public Optional<LogJob<S>> dueJob() {
-        return run.feature().dueJob(committed(), run.time);
+        return run.feature().dueJob(committed(), Deadlines.at(run.time));
     }
 
     /**

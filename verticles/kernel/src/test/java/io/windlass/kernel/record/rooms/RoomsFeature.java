@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.RowType;
@@ -81,8 +82,8 @@ public final class RoomsFeature implements Feature<Rooms> {
     }
 
     @Override
-    public List<Command<Rooms>> due(Rooms committed, long nowNanos) {
-        return committed.byExpiry.between(0, nowNanos, DUE_MAX).stream()
+    public List<Command<Rooms>> due(Rooms committed, Deadlines deadlines) {
+        return committed.byExpiry.due(deadlines, DUE_MAX).stream()
                 .<Command<Rooms>>map(one -> new RoomsCommand.Expire(one.id()))
                 .toList();
     }

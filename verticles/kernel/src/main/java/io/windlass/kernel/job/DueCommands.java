@@ -1,62 +1,63 @@
-package io.windlass.edge.node.hosting;
+package io.windlass.kernel.job;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.job.JobRunner;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Submits a partition's scheduled commands when they are due. Used on the partition's loop. */
-final class DueCommands {
-    static final long PERIOD_NANOS = 250_000_000;
+public final class DueCommands {
+    /** The least time between two questions to a feature. */
+    public static final long PERIOD_NANOS = 250_000_000;
 
     private static final Answer NOTHING = Answer.done(out -> {});
 
     private static final Logger LOG = LoggerFactory.getLogger(DueCommands.class);
 
-    private final List<Feature<?>> features;
-    private final Clock clock;
     private final List<JobRunner<?>> jobs = new ArrayList<>();
 
-    DueCommands(List<Feature<?>> features, Clock clock) {
-        this.features = features;
-        this.clock = clock;
+    /** Adds the due commands and jobs of {@code features} to {@code wakeups}. */
+    public DueCommands(List<Feature<?>> features, Wakeups wakeups, Clock clock) {
         for (Feature<?> feature : features) {
-            jobs.add(new JobRunner<>(
-                    feature, clock, why -> LOG.info("{}: a job has to pause: {}", feature.name(), why)));
+            JobRunner<?> runner =
+                    new JobRunner<>(feature, clock, why -> LOG.info("{}: a job has to pause: {}", feature.name(), why));
+            jobs.add(runner);
+            wakeups.add(feature, PERIOD_NANOS, (partition, deadlines) -> {
+                submit(feature, partition, deadlines);
+                runner.poll(partition, deadlines);
+            });
         }
     }
 
     /** Ends the jobs of a replica that stops. */
-    void stop() {
+    public void stop() {
         jobs.forEach(JobRunner::stop);
     }
 
-    /** Submits all due commands; called periodically while this node leads. */
-    void submit(Partition partition) {
-        features.forEach(feature -> submit(feature, partition));
-        jobs.forEach(runner -> runner.poll(partition));
-    }
-
     /** The answer comes later if the feature reads archived rows. */
-    private <S> void submit(Feature<S> feature, Partition partition) {
+    private static <S> void submit(Feature<S> feature, Partition partition, Supplier<Deadlines> deadlines) {
         List<Command<S>> due = new ArrayList<>();
         List<LoggedEvents.Maker<S>> reads = new ArrayList<>();
         partition.ask(
                 feature,
                 (rows, now) -> {
-                    due.addAll(feature.read(rows, () -> feature.due(rows, clock.epochNanos())));
-                    reads.addAll(feature.dueFromLog(rows, clock.epochNanos()));
+                    due.addAll(feature.read(rows, () -> feature.due(rows, deadlines.get())));
+                    reads.addAll(feature.dueFromLog(rows, deadlines.get()));
                     return new Finding.Found<>(NOTHING);
                 },
                 done -> {
+                    if (!done.isAccepted() || !due.isEmpty() || !reads.isEmpty()) {
+                        deadlines.get().again();
+                    }
                     due.forEach(command -> partition.submit(feature, command, reply -> {}));
                     reads.forEach(read -> submitAfter(read, feature, partition));
                     partition.tick();
