@@ -8,6 +8,7 @@ import io.windlass.server.simulation.harness.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** A committed event, parsed independently of the product's codec. */
@@ -135,7 +136,7 @@ public interface Fact {
     record Adopted(long change, int edition) implements Shared {}
 
     /** The events of a frame, each with the hash of its bytes. */
-    static List<Hashed> read(byte[] bytes, int count) {
+    static List<Hashed> read(byte[] bytes, int count, Map<Long, String> accountIds) {
         List<Hashed> facts = new ArrayList<>();
         Source source = new Source(bytes);
         for (int i = 0; i < count; i++) {
@@ -146,7 +147,13 @@ public interface Fact {
             Violation.unless(version == 1 || type >>> 8 == PAYMENT, "an event has another version than 1");
             long hash = Hashes.hash64(bytes, start, length);
             byte[] body = Arrays.copyOfRange(bytes, source.position(), start + length);
-            facts.add(new Hashed(one(type, new Source(body)), hash));
+            Fact fact = type == StepFacts.COMPACT
+                    ? StepFacts.compact(new Source(body), accountIds)
+                    : one(type, new Source(body));
+            if (fact instanceof Opened opened) {
+                accountIds.put(opened.handle(), opened.accountId());
+            }
+            facts.add(new Hashed(fact, hash));
             source.position(start + length);
         }
         return facts;

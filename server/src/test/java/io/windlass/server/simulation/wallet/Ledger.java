@@ -36,6 +36,7 @@ public final class Ledger {
     private final Map<Integer, String> leaders = new HashMap<>();
     private final Map<Integer, Long> taken = new HashMap<>();
     private long size;
+    private final Map<Long, String> accountIds = new HashMap<>();
     private long lastTime;
     private long sharedNumber;
 
@@ -93,7 +94,7 @@ public final class Ledger {
     }
 
     public void proposed(Proposal proposal) {
-        proposed.add(frame(proposal, Fact.read(proposal.bytes(), proposal.count())));
+        proposed.add(frame(proposal, Fact.read(proposal.bytes(), proposal.count(), new HashMap<>())));
     }
 
     /**
@@ -103,7 +104,7 @@ public final class Ledger {
     public void committed(int term, Proposal proposal, long seen) {
         Violation.unless(
                 proposal.firstSequence() == seen + 1, () -> "I6: after " + seen + " comes " + proposal.firstSequence());
-        List<Fact.Hashed> facts = Fact.read(proposal.bytes(), proposal.count());
+        List<Fact.Hashed> facts = Fact.read(proposal.bytes(), proposal.count(), accountIds);
         Frame frame = frame(proposal, facts);
         if (frame.firstSequence() <= size) {
             Violation.unless(

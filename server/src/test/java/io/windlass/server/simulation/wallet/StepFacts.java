@@ -1,10 +1,12 @@
 package io.windlass.server.simulation.wallet;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.server.simulation.wallet.HoldFact.Posted;
 import io.windlass.server.simulation.wallet.TriedFact.Failure;
 import io.windlass.server.simulation.wallet.TriedFact.Group;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,8 @@ import java.util.Optional;
  * of a step is the negated number of its partition, and its number the sender's sequence.
  */
 final class StepFacts {
+    static final int COMPACT = 0x01D2;
+
     private static final int AT_SOURCE = 0x01D0;
     private static final int AT_DESTINATION = 0x01D1;
 
@@ -26,6 +30,44 @@ final class StepFacts {
 
     static Fact read(int type, Source source) {
         return type == AT_SOURCE ? atSource(source) : atDestination(source);
+    }
+
+    /** A step of a Saga, which names its own account by a handle of {@code accountIds}. */
+    static Fact compact(Source source, Map<Long, String> accountIds) {
+        int step = source.u8();
+        long handle = source.u64();
+        long posted = source.zigzag();
+        long held = source.varint();
+        source.varint();
+        Fact.Touched account = new Fact.Touched(handle, posted, held, source.varint(), source.u8());
+        source.raw(account.levels() * Long.BYTES);
+        source.varint();
+        int other = (int) source.varint();
+        source.varint();
+        Fact.Wanted wanted = wanted(source, accountIds.getOrDefault(handle, ""));
+        if (step == 0) {
+            return new Fact.Reserved(wanted, account);
+        }
+        if (step == 2) {
+            return new Fact.Credited(-other, source.varint(), wanted, 0, account);
+        }
+        source.u128();
+        int code = source.u8();
+        source.varint();
+        source.u64();
+        long number = source.varint();
+        source.zigzag();
+        return new Fact.Ended(-other, number, wanted, code, source.zigzag(), other, account);
+    }
+
+    private static Fact.Wanted wanted(Source source, String own) {
+        Sink whole = new Sink(128).raw(source.raw((int) source.varint()));
+        Source texts = new Source(source.raw((int) source.varint()));
+        whole.u32((int) source.varint()).u16((int) source.varint()).u64(source.varint());
+        for (String id : List.of(texts.text(), texts.text())) {
+            whole.text(id.isEmpty() ? own : id);
+        }
+        return Fact.wanted(new Source(whole.raw(texts.raw(texts.remaining())).toBytes()));
     }
 
     private static Fact atSource(Source source) {

@@ -39,9 +39,7 @@ import io.windlass.features.wallet.orders.OrderAccount;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.packed.NameAccounts;
 import io.windlass.features.wallet.packed.WalletPacked;
-import io.windlass.features.wallet.runs.DestinationStepped;
 import io.windlass.features.wallet.runs.RunTransfers;
-import io.windlass.features.wallet.runs.SourceStepped;
 import io.windlass.features.wallet.runs.TakeRun;
 import io.windlass.features.wallet.runs.WalletRuns;
 import io.windlass.features.wallet.saga.CreditTransfer;
@@ -112,9 +110,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
                     Stream.of(Crossings.CHANNELS.<Wallets>command()))
             .toList();
     private static final List<MessageType<Event<Wallets>>> EVENTS = Stream.of(
-                    EventTypes.ALL,
-                    MessageTypes.<Event<Wallets>>of(SourceStepped.class, DestinationStepped.class),
-                    List.of(Crossings.CHANNELS.<Wallets>event()))
+                    EventTypes.ALL, RunTransfers.events(), List.of(Crossings.CHANNELS.<Wallets>event()))
             .flatMap(List::stream)
             .toList();
 
@@ -167,7 +163,7 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
     @Override
     public long touch(MessageType<Event<Wallets>> type, Source body, Wallets committed, boolean behind) {
         if (RunTransfers.isStep(type.number())) {
-            return behind ? 0 : RunTransfers.touch(body, committed);
+            return behind ? 0 : RunTransfers.touch(type.number(), body, committed);
         }
         return isTransfer(type) ? Transferred.touch(body, committed, behind) : 0;
     }

@@ -71,6 +71,24 @@ public final class Sink {
         return this;
     }
 
+    /** Writes an unsigned LEB128: seven bits in each byte, so a negative number takes ten. */
+    public Sink varint(long value) {
+        int at = claim(10);
+        long rest = value;
+        while ((rest & ~0x7FL) != 0) {
+            bytes[at++] = (byte) (rest | 0x80);
+            rest >>>= 7;
+        }
+        bytes[at] = (byte) rest;
+        length = at + 1;
+        return this;
+    }
+
+    /** Writes a signed number as a ZigZag {@link #varint}. */
+    public Sink zigzag(long value) {
+        return varint((value << 1) ^ (value >> 63));
+    }
+
     /** Writes 128 bits, high half first. */
     public Sink u128(Id128 value) {
         return u64(value.high()).u64(value.low());
@@ -78,8 +96,13 @@ public final class Sink {
 
     /** Writes bytes as they are. */
     public Sink raw(byte[] source) {
-        int at = claim(source.length);
-        System.arraycopy(source, 0, bytes, at, source.length);
+        return raw(source, 0, source.length);
+    }
+
+    /** Writes the bytes from {@code from} to before {@code to}. */
+    public Sink raw(byte[] source, int from, int to) {
+        int at = claim(to - from);
+        System.arraycopy(source, from, bytes, at, to - from);
         return this;
     }
 

@@ -67,6 +67,24 @@ public final class Source {
         return bytes.getLong();
     }
 
+    /** See {@link Sink#varint}. */
+    public long varint() {
+        long value = 0;
+        for (int shift = 0; ; shift += 7) {
+            byte next = bytes.get();
+            value |= (next & 0x7FL) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+    }
+
+    /** See {@link Sink#zigzag}. */
+    public long zigzag() {
+        long value = varint();
+        return (value >>> 1) ^ -(value & 1);
+    }
+
     /** Reads 128 bits, high half first. */
     public Id128 u128() {
         long high = bytes.getLong();

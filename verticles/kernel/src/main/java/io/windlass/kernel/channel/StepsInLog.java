@@ -1,6 +1,8 @@
 package io.windlass.kernel.channel;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.LinkedStep;
 import io.windlass.kernel.packed.Run;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.query.Finding;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads steps for one partition back from the log, along the links of their events.
@@ -26,30 +29,35 @@ record StepsInLog<S>(long last, long taken, Consumer<Run> onRead) implements Que
     @Override
     public Finding<S> ask(S committed, Moment now) {
         return new Finding.Traced<>(log -> {
-            Run run = read(log);
+            Function<S, Run> run = read(log);
             return state -> {
-                onRead.accept(run);
+                onRead.accept(run.apply(state));
                 return new Finding.Found<>(Answer.done(out -> {}));
             };
         });
     }
 
-    Run read(LoggedEvents<S> log) {
-        List<Run> steps = new ArrayList<>();
-        int bytes = 0;
+    /** Reads the events; the result makes their steps with the committed rows. */
+    Function<S, Run> read(LoggedEvents<S> log) {
+        List<LoggedEvents.Logged<S>> events = new ArrayList<>();
+        Sink bodies = new Sink(STEPS_MAX);
         long sequence = last;
-        while (sequence > taken && steps.size() < STEPS_MAX && bytes < BYTES_MAX) {
+        while (sequence > taken && events.size() < STEPS_MAX && bodies.length() < BYTES_MAX) {
             LoggedEvents.Logged<S> logged = log.at(sequence).orElseThrow();
-            RunEvent<S> event = (RunEvent<S>) logged.stored();
-            Moment moment = logged.moment();
-            Run step = new Run.Writer(moment.partition(), event.previous())
-                    .add(sequence, moment.timeNanos(), event)
-                    .finish();
-            steps.add(step);
-            bytes += step.bytes().length;
-            sequence = event.previous();
+            events.add(logged);
+            logged.stored().write(bodies);
+            sequence = ((LinkedStep) logged.stored()).previous();
         }
-        Collections.reverse(steps);
-        return Run.join(steps);
+        Collections.reverse(events);
+        return state ->
+                Run.join(events.stream().map(logged -> step(logged, state)).toList());
+    }
+
+    private Run step(LoggedEvents.Logged<S> logged, S state) {
+        RunEvent<S> event = (RunEvent<S>) logged.stored().expanded(state);
+        Moment moment = logged.moment();
+        return new Run.Writer(moment.partition(), event.previous())
+                .add(moment.sequence(), moment.timeNanos(), event)
+                .finish();
     }
 }

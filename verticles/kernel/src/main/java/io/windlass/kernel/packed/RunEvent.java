@@ -11,12 +11,9 @@ import io.windlass.kernel.table.Key;
  *
  * @param <S> the state of the feature
  */
-public interface RunEvent<S> extends Event<S>, Run.Body {
+public interface RunEvent<S> extends Event<S>, Run.Body, LinkedStep {
     /** The number of the partition that gets its step; 0 if it has none. */
     int receiver();
-
-    /** The sequence of the event before it with the same {@link #receiver}; 0 if there is none. */
-    long previous();
 
     /** Whether it begins a {@link LastingCommand}. */
     default boolean isBeginning() {

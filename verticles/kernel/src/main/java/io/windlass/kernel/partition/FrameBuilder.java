@@ -78,7 +78,7 @@ final class FrameBuilder {
     /** Appends {@code event} at position {@link #next}; false if it does not fit. */
     boolean add(Event<?> event) {
         sink.rewind(length);
-        codec.write(event, sink);
+        write(event);
         if (sink.length() > bytesMax) {
             return false;
         }
@@ -89,12 +89,17 @@ final class FrameBuilder {
     /** Appends all events of one command, or none if they do not fit. */
     <S> boolean addAll(List<Event<S>> events) {
         sink.rewind(length);
-        events.forEach(event -> codec.write(event, sink));
+        events.forEach(this::write);
         if (sink.length() > bytesMax) {
             return false;
         }
         events.forEach(this::keep);
         return true;
+    }
+
+    private void write(Event<?> event) {
+        Event<?> compact = event.compact();
+        codec.write(takes(compact) ? compact : event, sink);
     }
 
     private void keep(Event<?> event) {

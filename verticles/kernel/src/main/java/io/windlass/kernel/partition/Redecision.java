@@ -116,9 +116,9 @@ public final class Redecision {
         for (List<Event<S>> events : List.of(outcome.events(), outcome.fallback())) {
             if (logged.stream()
                     .limit(events.size())
-                    .map(EventCodec.Found::event)
+                    .map(found -> found.event().compact())
                     .toList()
-                    .equals(events)) {
+                    .equals(events.stream().map(Event::compact).toList())) {
                 return events.size();
             }
         }

@@ -54,6 +54,16 @@ public interface Event<S> {
         return this;
     }
 
+    /** A smaller form without what the rows tell, which the log gets in its place once every node reads that. */
+    default Event<S> compact() {
+        return this;
+    }
+
+    /** The inverse of {@link #compact}, from rows that never change. */
+    default Event<S> expanded(S state) {
+        return this;
+    }
+
     /** The message number of {@link #asShown}. */
     default int shownType() {
         return type();

@@ -91,7 +91,7 @@ public final class Mail {
             long taken =
                     runs.runPeers((ChannelState) receiver).received(log.newest().partition());
             for (long last = runs.runPeers((ChannelState) committed).sent(to); last > taken; ) {
-                Run run = new StepsInLog<S>(last, taken, read -> {}).read(log);
+                Run run = new StepsInLog<S>(last, taken, read -> {}).read(log).apply(committed);
                 for (int step = run.count() - 1; step >= 0; step--) {
                     steps.add((Command<S>) runs.taking(run.only(step)));
                 }

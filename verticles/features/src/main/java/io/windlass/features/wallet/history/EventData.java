@@ -57,7 +57,7 @@ public record EventData(Optional<Integer> tenant, Document data) {
                     .flatMap(tenant -> of(event, tenant, state, shown));
         }
         if (event instanceof CreditDecided credit) {
-            Transfer transfer = credit.cause().transfer();
+            Transfer transfer = credit.transfer(state);
             String status = credit.to().isPresent() ? "CREDITED" : "REFUSED";
             Document document = WalletDocuments.under(status, transfer, state, moment);
             return of(event, transfer.tenant(), state, document);

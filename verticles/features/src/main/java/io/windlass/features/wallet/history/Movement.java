@@ -96,10 +96,10 @@ record Movement(Transfer transfer, int leg, Direction sides) {
             return single(((TransferEvent) event).transfer(state), Direction.BOTH);
         }
         if (event instanceof TransferEnded ended) {
-            return ended.hasMoved() ? single(ended.transfer(), Direction.DEBIT) : List.of();
+            return ended.hasMoved() ? single(ended.transfer(state), Direction.DEBIT) : List.of();
         }
         if (event instanceof CreditDecided credit) {
-            return credit.to().isPresent() ? single(credit.cause().transfer(), Direction.CREDIT) : List.of();
+            return credit.to().isPresent() ? single(credit.transfer(state), Direction.CREDIT) : List.of();
         }
         if (event instanceof HoldEvent.HoldCaptured captured) {
             return single(captured.paid(), captured.to().isPresent() ? Direction.BOTH : Direction.DEBIT);

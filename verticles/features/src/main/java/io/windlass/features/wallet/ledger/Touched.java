@@ -29,6 +29,22 @@ public record Touched(long handle, long posted, long held, long previous, int le
                 levels == 0 ? Skips.NONE : state.skipsOf(before.handle()).named(levels));
     }
 
+    /** Completes a transfer that was read from a compact event, which leaves the id of this account empty. */
+    public Transfer complete(Transfer transfer, Wallets state) {
+        return new Transfer(
+                transfer.id(),
+                transfer.tenant(),
+                complete(transfer.from(), state),
+                complete(transfer.to(), state),
+                transfer.amount(),
+                transfer.currency(),
+                transfer.note());
+    }
+
+    private AccountId complete(AccountId account, Wallets state) {
+        return account.text().isEmpty() ? new AccountId(state.idOf(handle), state.nameOf(handle)) : account;
+    }
+
     public void write(Sink sink) {
         sink.u8(levels).u64(handle).u64(posted).u64(held).u64(previous);
         skips.write(sink, levels);

@@ -87,6 +87,15 @@ public record DestinationStepped(
     }
 
     @Override
+    public Event<Wallets> compact() {
+        return demand == Demand.CREDIT && code == 0 ? new SagaStepped(withPayeeId(SagaStepped.NO_ID)) : this;
+    }
+
+    DestinationStepped withPayeeId(byte[] id) {
+        return new DestinationStepped(demand, code, link, account, answered, payer, voucher.withTo(id));
+    }
+
+    @Override
     public Event<Wallets> asShown() {
         return ReleasedEvents.of(this);
     }

@@ -13,7 +13,9 @@ import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.features.wallet.tcc.GroupEvent;
 import io.windlass.features.wallet.tcc.TccPhases;
+import io.windlass.kernel.record.MessageTypes;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.Rows;
@@ -89,19 +91,28 @@ public final class RunTransfers {
                 : Optional.empty();
     }
 
+    /** The events of these transfers. */
+    public static List<MessageType<Event<Wallets>>> events() {
+        return MessageTypes.of(SourceStepped.class, DestinationStepped.class, SagaStepped.class);
+    }
+
     /** Whether events of {@code type} belong to these transfers. */
     public static boolean isStep(int type) {
-        return type == SourceStepped.TYPE || type == DestinationStepped.TYPE;
+        return type == SourceStepped.TYPE || type == DestinationStepped.TYPE || type == SagaStepped.TYPE;
     }
 
     /** The {@link Event#shownType} of an event that {@link #isStep}. */
     public static int shownType(int type, Source body) {
-        return type == SourceStepped.TYPE ? SourceStepped.Kind.of(body.u8()).shownType : Demand.of(body.u8()).shownType;
+        return switch (type) {
+            case SagaStepped.TYPE -> SagaStepped.shownType(body);
+            case SourceStepped.TYPE -> SourceStepped.Kind.of(body.u8()).shownType;
+            default -> Demand.of(body.u8()).shownType;
+        };
     }
 
     /** Prefetches the account of an event that {@link #isStep}; one without an account misses. */
-    public static long touch(Source body, Wallets state) {
-        body.position(body.position() + HANDLE_AT);
+    public static long touch(int type, Source body, Wallets state) {
+        body.position(body.position() + (type == SagaStepped.TYPE ? SagaStepped.HANDLE_AT : HANDLE_AT));
         return state.touchAccount(body.u64());
     }
 

@@ -196,6 +196,15 @@ public record SourceStepped(
     }
 
     @Override
+    public Event<Wallets> compact() {
+        return kind == Kind.RESERVED || kind == Kind.SETTLED ? new SagaStepped(withPayerId(SagaStepped.NO_ID)) : this;
+    }
+
+    SourceStepped withPayerId(byte[] id) {
+        return new SourceStepped(kind, code, link, payer, account, payee, voucher.withFrom(id), marks);
+    }
+
+    @Override
     public Event<Wallets> asShown() {
         return ReleasedEvents.of(this);
     }

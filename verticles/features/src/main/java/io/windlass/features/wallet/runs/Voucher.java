@@ -18,6 +18,7 @@ public final class Voucher {
     private static final int ID_END = 17;
     private static final int CURRENCY_AT = 4;
     private static final int AMOUNT_AT = 6;
+    private static final int FROM_AT = 14;
     private static final int PLAIN_BYTES = 35;
     private static final int USUAL_BYTES = 128;
 
@@ -78,6 +79,42 @@ public final class Voucher {
 
     long amount() {
         return LittleEndian.u64(bytes, body + AMOUNT_AT);
+    }
+
+    /** A copy with another text as the id of the source account. */
+    Voucher withFrom(byte[] id) {
+        return withText(body + FROM_AT, id);
+    }
+
+    /** A copy with another text as the id of the destination account. */
+    Voucher withTo(byte[] id) {
+        return withText(textEnd(body + FROM_AT), id);
+    }
+
+    private Voucher withText(int at, byte[] text) {
+        int end = textEnd(at);
+        Sink sink = new Sink(at + Short.BYTES + text.length + bytes.length - end);
+        return new Voucher(
+                sink.raw(bytes, 0, at).blob(text).raw(bytes, end, bytes.length).array());
+    }
+
+    private int textEnd(int at) {
+        return at + Short.BYTES + LittleEndian.u16(bytes, at);
+    }
+
+    /** Writes the bytes before and after the numbers with their lengths, then the numbers, all as varints. */
+    void writeCompact(Sink sink) {
+        int texts = body + FROM_AT;
+        sink.varint(body).raw(bytes, 0, body).varint(bytes.length - texts).raw(bytes, texts, bytes.length);
+        sink.varint(tenant()).varint(currency()).varint(amount());
+    }
+
+    static Voucher readCompact(Source source) {
+        byte[] id = source.raw((int) source.varint());
+        byte[] texts = source.raw((int) source.varint());
+        Sink sink = new Sink(id.length + FROM_AT + texts.length).raw(id);
+        sink.u32((int) source.varint()).u16((int) source.varint()).u64(source.varint());
+        return new Voucher(sink.raw(texts).array());
     }
 
     /** The canonical form; must not be modified. */

@@ -69,6 +69,11 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
         return cause;
     }
 
+    /** The transfer with both account ids. */
+    public Transfer transfer(Wallets state) {
+        return to.map(account -> account.complete(cause.transfer(), state)).orElse(cause.transfer());
+    }
+
     static CreditDecided read(Source source) {
         CreditTransfer cause = CreditTransfer.read(source);
         Optional<WalletRejection> rejection = WalletRejection.ofLoggedOrNone(source.u8());

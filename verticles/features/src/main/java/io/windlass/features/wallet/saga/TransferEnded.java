@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * u32 | begun u64 | time u64 | account.
  *
  * @param cause the command, which carries the destination's outcome
- * @param transfer the original request
+ * @param transfer the original request; readers take {@link #transfer(Wallets)}, which has both account ids
  * @param partition the partition of the destination account
  * @param begun the sequence of {@link TransferReserved}
  * @param begunNanos its time
@@ -60,9 +60,9 @@ public record TransferEnded(
     @Override
     public Answer answer(Wallets state, Moment moment) {
         if (cause.rejection().isPresent()) {
-            return Refusal.of(transfer, cause.rejection().get(), 0, state, moment);
+            return Refusal.of(transfer(state), cause.rejection().get(), 0, state, moment);
         }
-        return Settled.of(transfer, from.posted(), cause.balance(), state, moment);
+        return Settled.of(transfer(state), from.posted(), cause.balance(), state, moment);
     }
 
     @Override
@@ -77,7 +77,7 @@ public record TransferEnded(
 
     @Override
     public Transfer transfer(Wallets state) {
-        return transfer;
+        return from.complete(transfer, state);
     }
 
     @Override
@@ -88,8 +88,8 @@ public record TransferEnded(
     @Override
     public Document document(Wallets state, Moment moment) {
         return cause.rejection()
-                .map(why -> WalletDocuments.refused(transfer, why, state, moment))
-                .orElseGet(() -> WalletDocuments.succeeded(transfer, state, moment));
+                .map(why -> WalletDocuments.refused(transfer(state), why, state, moment))
+                .orElseGet(() -> WalletDocuments.succeeded(transfer(state), state, moment));
     }
 
     @Override

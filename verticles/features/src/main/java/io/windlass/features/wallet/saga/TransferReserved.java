@@ -51,17 +51,17 @@ public record TransferReserved(TransferAcross cause, Touched from) implements Tr
 
     @Override
     public TransferAcross cause(Wallets state) {
-        return cause;
+        return new TransferAcross(transfer(state), cause.partition(), cause.isAwaited());
     }
 
     @Override
     public Transfer transfer(Wallets state) {
-        return cause.transfer();
+        return from.complete(cause.transfer(), state);
     }
 
     @Override
     public Document document(Wallets state, Moment moment) {
-        return WalletDocuments.pending(cause.transfer(), state, moment);
+        return WalletDocuments.pending(transfer(state), state, moment);
     }
 
     @Override

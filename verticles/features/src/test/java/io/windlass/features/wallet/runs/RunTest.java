@@ -96,7 +96,7 @@ class RunTest {
         wallet.transfer("first", in(1), in(2), "1.00");
         LiveRun<Wallets> run = wallet.at(1);
         LiveRun.Entry entry = run.log().get(run.log().size() - 1);
-        RunEvent<Wallets> begun = (RunEvent<Wallets>) run.event(entry);
+        RunEvent<Wallets> begun = (RunEvent<Wallets>) run.event(entry).expanded(run.decided());
         RunPeers peers = new WalletState(run.tables().decided()).crossings().runs();
         for (int open = 1; open < 1 << 18; open++) {
             peers.record(begun, 2, 0, entry.moment());

@@ -34,6 +34,13 @@ public final class StepSamples {
         samples.put("DestinationStepped-credit", atDestination(Demand.CREDIT, 0));
         samples.put("DestinationStepped-try", atDestination(Demand.TRY, 6));
         samples.put("DestinationStepped-confirm", atDestination(Demand.CONFIRM, 0));
+        List<Mark> marks = List.of(new Mark(0x50, 0x61, 0), new Mark(0x1234, 0x60, Long.MIN_VALUE));
+        Id128 payee = new Id128(0x41, 0x42);
+        samples.put("SagaStepped-reserved", atSource(Kind.RESERVED, 0, 0).compact());
+        samples.put(
+                "SagaStepped-settled",
+                new SourceStepped(Kind.SETTLED, 6, LINK, 0x33, ACCOUNT, payee, VOUCHER, marks).compact());
+        samples.put("SagaStepped-credited", atDestination(Demand.CREDIT, 0).compact());
         return samples;
     }
 

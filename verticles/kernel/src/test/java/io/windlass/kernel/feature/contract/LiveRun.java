@@ -174,7 +174,7 @@ public final class LiveRun<S> {
                     List.of(event), ((Outcome.Logged<S>) command.decide(readOnly, moment)).events(), "not as usual");
             submit(command);
             Entry entry = log.get(log.size() - 1);
-            assertArrayEquals(entry.bytes(), messages.roundTrip(event), "not the usual bytes");
+            assertArrayEquals(entry.bytes(), messages.roundTrip(event.compact()), "not the usual bytes");
             packed.logged(index, event, moment);
         } else if (read instanceof Read.Good<Command<S>> good) {
             Answer answer = submit(good.value());
@@ -372,10 +372,11 @@ public final class LiveRun<S> {
                 decidedAgain += Causes.check(again, events.subList(i, events.size()));
             }
             Moment moment = next();
-            byte[] bytes = messages.roundTrip(event);
+            byte[] bytes = messages.roundTrip(event.compact());
+            assertEquals(event, event.compact().expanded(readOnly), "the compact form loses something");
             event.evolve(decided, moment);
             last = event.answer(readOnly, moment);
-            log.add(new Entry(event.type(), bytes, moment, JsonText.of(last)));
+            log.add(new Entry(event.compact().type(), bytes, moment, JsonText.of(last)));
         }
         return last;
     }
