@@ -16,7 +16,7 @@ enum Cost {
 
     // The log of a node, without the headers of frames.
     LOCAL_TRANSFER_LOG_BYTES(96, 1),
-    SAGA_LOG_BYTES(528, 1),
+    SAGA_LOG_BYTES(296, 3),
     PAYMENT_LOG_BYTES(2_140, 3),
     PAYMENT_EVENTS(12, 3),
 

@@ -77,7 +77,7 @@ class FullTest {
         Machine probe = new Machine(disk, ROOMY).boot();
         probe.open("bank", "external");
         probe.open("alice", "customer");
-        long used = probe.partition().memoryBytes();
+        long used = probe.memoryBytes();
         disk.kill();
         disk.restart();
         Limits.State tight = new Limits.State(1L << 40, 1_000_000, used * 4 / 3 + (1 << 20));
@@ -100,7 +100,7 @@ class FullTest {
         Machine roomy = new Machine(disk, ROOMY).boot();
         roomy.open("bank", "external");
         roomy.open("alice", "customer");
-        Limits.State tight = new Limits.State(1L << 40, 300, roomy.partition().memoryBytes() * 9 / 10);
+        Limits.State tight = new Limits.State(1L << 40, 300, roomy.memoryBytes() * 9 / 10);
         disk.kill();
         disk.restart();
         Machine machine = new Machine(disk, tight).boot();

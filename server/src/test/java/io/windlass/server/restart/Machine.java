@@ -47,6 +47,7 @@ public final class Machine implements PartitionObserver {
     private long readerNanos;
     private Headroom headroom = Headroom.ample("");
     private long mostMemory;
+    private long memoryBytes;
     private boolean ready;
     private boolean failed;
     private int clusterFormat;
@@ -257,6 +258,12 @@ public final class Machine implements PartitionObserver {
     @Override
     public void memory(long bytes) {
         mostMemory = Math.max(mostMemory, bytes);
+        memoryBytes = bytes;
+    }
+
+    /** The memory of the tables, as the partition has last reported it. */
+    long memoryBytes() {
+        return memoryBytes;
     }
 
     @Override

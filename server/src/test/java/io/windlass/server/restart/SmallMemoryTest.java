@@ -38,7 +38,7 @@ class SmallMemoryTest {
         Machine machine = new Machine(disk, small).boot();
         while (first.size() < TRANSFERS) {
             first.addAll(send(machine, first.size()));
-            assertTrue(machine.partition().memoryBytes() < small.tableBytes() + ID_BYTES / 4);
+            assertTrue(machine.memoryBytes() < small.tableBytes() + ID_BYTES / 4);
         }
         assertTrue(first.stream().allMatch(reply -> reply.answer() instanceof Answer.Accepted));
         assertRecalled(machine);
@@ -96,7 +96,7 @@ class SmallMemoryTest {
         Machine machine = new Machine(disk, ROOMY).boot();
         machine.open("bank", "external");
         machine.open("alice", "customer");
-        long bytes = machine.partition().memoryBytes();
+        long bytes = machine.memoryBytes();
         disk.kill();
         disk.restart();
         return bytes;

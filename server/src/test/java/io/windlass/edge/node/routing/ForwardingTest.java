@@ -3,7 +3,17 @@ package io.windlass.edge.node.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertx.core.json.JsonObject;
+import io.windlass.base.client.Await;
 import io.windlass.base.client.BinaryClient;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.ReadRequest;
+import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.table.Tables;
 import io.windlass.server.it.harness.Bodies;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
@@ -14,6 +24,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +80,42 @@ class ForwardingTest {
             cluster.peers.garble("a", false);
             follower.post(TRANSFERS, transfer).expect(200).has("/to_balance", "25.00");
         }
+    }
+
+    @Test
+    void theTransfersOfOneTurnShareACallAndEachGetsItsOwnAnswer() throws Exception {
+        try (JoinedCluster cluster = new JoinedCluster(directory, 1)) {
+            JoinedNode follower = cluster.node("b");
+            follower.client()
+                    .put("/v1/accounts/bank", Bodies.account("external"))
+                    .expect(201);
+            follower.client()
+                    .put("/v1/accounts/alice", Bodies.account("customer"))
+                    .expect(201);
+            int before = cluster.peers.calls();
+            Map<String, Boolean> accepted = new ConcurrentHashMap<>();
+
+            follower.run(() -> List.of("alice", "nobody", "bank")
+                    .forEach(to -> pay(
+                            follower, JoinedNode.FEATURES.get(0), to, reply -> accepted.put(to, reply.isAccepted()))));
+
+            Await.until(() -> accepted.size() == 3);
+            assertEquals(Map.of("alice", true, "nobody", false, "bank", false), accepted);
+            assertEquals(before + 1, cluster.peers.calls());
+        }
+    }
+
+    private static <S> void pay(JoinedNode node, Feature<S> wallet, String to, Consumer<Reply> onReply) {
+        Endpoint<S> endpoint = wallet.endpoints().stream()
+                .filter(one -> (one.method() + " " + one.path()).equals("POST " + TRANSFERS))
+                .findFirst()
+                .orElseThrow();
+        SharedTable currencies =
+                node.service.shared(wallet.shared(wallet.state(new Tables(wallet.tables()).committed()))
+                        .getClass());
+        Map<String, Object> fields = new JsonObject(transfer("to-" + to, "bank", to, "1.00")).getMap();
+        Request request = ((Read.Good<Request>) ReadRequest.read(0, currencies, endpoint.fields(), fields)).value();
+        node.service.call(wallet, endpoint.verb(), request, onReply);
     }
 
     /** One of each: single, batch, lines and packed; done, refused, repeated, malformed. */

@@ -23,6 +23,7 @@ public final class BinaryVerticle extends VerticleBase {
     private final BinarySettings settings;
     private final SharedBinary shared;
     private final ClientPort<Connection> port;
+    private boolean isTelling;
 
     /**
      * Creates the server without starting it.
@@ -41,12 +42,12 @@ public final class BinaryVerticle extends VerticleBase {
                 shared.connections(),
                 settings.connections(),
                 socket -> new Connection(socket, shared, desks, settings),
-                Connection::open);
+                this::open);
     }
 
     @Override
     public Future<?> start() {
-        shared.leaders().ifPresent(leaders -> vertx.setPeriodic(MOVED_MILLIS, turn -> tell(leaders)));
+
         return port.listen(vertx, settings.options(), settings.tls(), checkIntervalMillis());
     }
 
@@ -62,8 +63,23 @@ public final class BinaryVerticle extends VerticleBase {
         return port.number();
     }
 
-    private void tell(LeaderMap leaders) {
-        leaders.now().ifPresent(now -> port.forEach(one -> one.tell(now)));
+    private void open(Connection connection, boolean isAdmitted) {
+        connection.open(isAdmitted);
+        if (!isTelling) {
+            shared.leaders().ifPresent(this::tellLater);
+        }
+    }
+
+    /** Keeps the clients' maps of leaders current, as long as there are clients. */
+    private void tellLater(LeaderMap leaders) {
+        isTelling = true;
+        vertx.setTimer(MOVED_MILLIS, turn -> {
+            isTelling = false;
+            if (port.hasClients()) {
+                tellLater(leaders);
+                leaders.now().ifPresent(now -> port.forEach(one -> one.tell(now)));
+            }
+        });
     }
 
     private long checkIntervalMillis() {

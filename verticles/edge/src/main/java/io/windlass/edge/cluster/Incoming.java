@@ -16,6 +16,12 @@ import org.slf4j.LoggerFactory;
 final class Incoming implements PeerSocket.End {
     private static final Logger LOG = LoggerFactory.getLogger(Incoming.class);
 
+    /** The first format whose nodes take answers on either connection. */
+    private static final int RIDING_FORMAT = 4;
+
+    /** Larger answers would hold up Raft messages. */
+    private static final int RIDING_BYTES_MAX = 16 << 10;
+
     private final PeerSettings settings;
     private final MessageDispatcher arrivals;
     private final Owner owner;
@@ -77,6 +83,7 @@ final class Incoming implements PeerSocket.End {
             case PING -> ping(peer, number, payload);
             case MESSAGE -> arrivals.message(peer.name(), (int) number, payload);
             case REQUEST -> serve(peer, number, payload);
+            case ANSWER -> peer.connection().ifPresent(own -> own.answered(number, payload));
             default -> line.close("it sends " + kind);
         }
     }
@@ -124,12 +131,24 @@ final class Incoming implements PeerSocket.End {
         if (answer.payloadBytes() > settings.bounds().messageBytesMax()) {
             LOG.error("an answer for node {} has {} bytes", peer.name(), answer.payloadBytes());
             answer(peer, Frame.of(FrameKind.NO_ANSWER, answer.number()));
-        } else if (line.send(answer)) {
+        } else if (rides(peer, answer) || line.send(answer)) {
             peer.meters().sent(answer.bytes());
         } else {
             // Close, so that the caller does not wait for the dropped answer.
             peer.meters().dropped();
             line.execute(() -> line.close("it does not read its responses"));
         }
+    }
+
+    /**
+     * Sends a small answer over this node's own connection, in one write with the requests and Raft messages of the turn:
+     * the reply to a run of steps then travels with its verdicts.
+     */
+    private boolean rides(Peer peer, Frame answer) {
+        return answer.kind() == FrameKind.ANSWER
+                && answer.payloadBytes() <= RIDING_BYTES_MAX
+                && peer.format() >= RIDING_FORMAT
+                && !line.isClosed()
+                && peer.connection().filter(own -> own.sendAnswer(answer, line)).isPresent();
     }
 }

@@ -28,6 +28,10 @@ final class Outgoing implements PeerSocket.End {
     private final PeerSocket line;
     private final PendingCalls calls;
     private final OwnData data;
+
+    /** The inbound connection whose answers have travelled here; may be null. */
+    private volatile PeerSocket answering;
+
     private boolean isGreeted;
 
     /** Receives the connection's lifecycle events. */
@@ -87,6 +91,17 @@ final class Outgoing implements PeerSocket.End {
         }
     }
 
+    /** Sends the answer to a request that came over {@code inbound}; false if there is no room. Any thread. */
+    boolean sendAnswer(Frame answer, PeerSocket inbound) {
+        answering = inbound;
+        return line.send(answer);
+    }
+
+    /** Takes an answer that has come over the peer's own connection. */
+    void answered(long number, byte[] payload) {
+        calls.answer(number, Optional.of(payload));
+    }
+
     /**
      * Called on every tick: pings and expires calls, or closes a connection that has gone silent.
      */
@@ -121,6 +136,10 @@ final class Outgoing implements PeerSocket.End {
 
     @Override
     public void closed(String why) {
+        if (answering != null) {
+            // Answers may be lost, and their callers must not wait for them.
+            answering.close(why);
+        }
         calls.end();
         owner.lost(why);
     }

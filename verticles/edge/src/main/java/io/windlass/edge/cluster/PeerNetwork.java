@@ -24,7 +24,8 @@ import java.util.function.IntConsumer;
  *     Incoming <==================== Outgoing-- Peer a
  * </pre>
  *
- * <p>Each node opens one connection to every peer and reconnects when it breaks. All connections
+ * <p>Each node opens one connection to every peer and reconnects when it breaks. Small answers take it too.
+ * All connections
  * and their callbacks run on one event loop of the given Vert.x; the methods of this class may be
  * called on any thread.
  */

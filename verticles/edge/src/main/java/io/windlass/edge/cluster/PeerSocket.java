@@ -62,6 +62,11 @@ final class PeerSocket implements FrameReader.Receiver {
         socket.closeHandler(gone -> close(Reasons.CLOSED));
     }
 
+    /** Any thread. */
+    boolean isClosed() {
+        return isClosed;
+    }
+
     /** Raises the payload limit after a successful handshake. */
     void trust(int payloadBytesMax) {
         reader.allow(payloadBytesMax);

@@ -3,6 +3,7 @@ package io.windlass.edge.cluster;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -11,7 +12,9 @@ final class PendingCalls {
     private final int callsMax;
     private final long timeoutNanos;
     private final Map<Long, Call> waiting = new ConcurrentHashMap<>();
-    private final AtomicLong last = new AtomicLong();
+
+    /** Begins at random, so that a late answer to an earlier connection matches no call. */
+    private final AtomicLong last = new AtomicLong(ThreadLocalRandom.current().nextLong());
 
     private record Call(long sinceNanos, Consumer<Optional<byte[]>> onAnswer) {}
 

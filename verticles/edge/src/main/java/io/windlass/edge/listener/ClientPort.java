@@ -94,6 +94,10 @@ public final class ClientPort<C extends ClientPort.Client> {
         List.copyOf(clients).forEach(action);
     }
 
+    public boolean hasClients() {
+        return !clients.isEmpty();
+    }
+
     /** The port it listens on once it is open. */
     public int number() {
         return number;

@@ -118,6 +118,43 @@ class PeerNetworkTest {
         assertFalse(cluster.node("a").network().isReachable("b"));
     }
 
+    @Test
+    void aSmallAnswerTravelsInOrderWithTheMessagesOfItsTurn() {
+        connected();
+        ReplicaLink back = cluster.node("b").network().link(2);
+        back.open((node, message) -> {});
+        cluster.node("a").network().link(2).open((node, message) -> received.add(text(message)));
+        cluster.node("b").network().serve((node, request, onAnswer) -> {
+            back.send("a", List.of(bytes("before")));
+            onAnswer.accept(request);
+            back.send("a", List.of(bytes("after")));
+        });
+
+        cluster.node("a")
+                .network()
+                .call("b", List.of(bytes("answer")), answer -> received.add(text(answer.orElseThrow())));
+
+        Await.until(() -> received.size() == 3);
+        assertEquals(List.of("before", "answer", "after"), List.copyOf(received));
+    }
+
+    @Test
+    void aCallEndsWhenTheConnectionBreaksThatHasItsAnswer() {
+        connected();
+        PeerNetwork b = cluster.node("b").network();
+        b.serve((node, request, onAnswer) -> {
+            onAnswer.accept(request);
+            b.connection("a").orElseThrow().close();
+        });
+        PeerNetwork a = cluster.node("a").network();
+        Optional<Outgoing> first = a.connection("b");
+
+        a.call("b", List.of(bytes("question")), answer -> received.add(answer.toString()));
+
+        Await.until(() -> !received.isEmpty() && !a.connection("b").equals(first));
+        assertEquals("Optional.empty", received.remove());
+    }
+
     /** A link from a to b, where b records the messages. */
     private ReplicaLink connected() {
         ReplicaLink link = cluster.start("a").link(1);

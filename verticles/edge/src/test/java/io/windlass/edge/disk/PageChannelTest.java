@@ -64,7 +64,11 @@ class PageChannelTest {
         int count = Math.min(1 + random.nextInt(1 << (10 + random.nextInt(12))), BYTES - at);
         byte[] content = new byte[count];
         random.nextBytes(content);
-        channel.write(ByteBuffer.wrap(content), at);
+        switch (random.nextInt(6)) {
+            case 0 -> channel.writeCached(ByteBuffer.wrap(content), at);
+            case 1 -> channel.writeMapped(ByteBuffer.wrap(content), at);
+            default -> channel.write(ByteBuffer.wrap(content), at);
+        }
         System.arraycopy(content, 0, model, at, count);
         return count;
     }

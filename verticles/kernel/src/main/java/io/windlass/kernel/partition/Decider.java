@@ -65,6 +65,11 @@ final class Decider {
         outcomes.leave();
     }
 
+    /** Whether the last frame had steps of runs. */
+    boolean hasSteps() {
+        return outcomes.hasSteps();
+    }
+
     /** See {@link Partition#departures}. */
     List<OutgoingRun> departures() {
         return outcomes.takeDepartures();

@@ -3,6 +3,7 @@ package io.windlass.kernel.partition;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.Consensus.Proposal;
+import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -24,16 +25,25 @@ final class InFlight {
     private final Clock clock;
     private final PartitionObserver observer;
     private final Unconfirmed unconfirmed;
-    private final Runnable onConfirmed;
+    private final Loop loop;
+    private final Runnable tick;
+    private Gathering gathering = Gathering.NONE;
+
+    private enum Gathering {
+        NONE,
+        WAITING,
+        DONE
+    }
 
     /**
-     * @param onConfirmed called when answers that logged nothing have been given
+     * @param tick called when there may be room for another frame
      */
-    InFlight(Consensus consensus, PartitionPorts world, PartitionObserver observer, Runnable onConfirmed) {
+    InFlight(Consensus consensus, PartitionPorts world, PartitionObserver observer, Runnable tick) {
         this.clock = world.clock();
         this.observer = observer;
         this.unconfirmed = new Unconfirmed(consensus, world.partitionLoop(), this::confirmed);
-        this.onConfirmed = onConfirmed;
+        this.loop = world.partitionLoop();
+        this.tick = tick;
     }
 
     /** Whether no frame of the current leadership is in flight. */
@@ -48,9 +58,30 @@ final class InFlight {
                         .allMatch(frame -> frame.promises().isEmpty());
     }
 
-    /** Whether another frame may be decided now, with {@code waiting} commands queued. */
-    boolean hasRoom(Limits limits, int waiting) {
-        return unconfirmed.size() < limits.inboxCommands() && limits.mayDecide(frames.size(), waiting);
+    /**
+     * Whether another frame may be decided now, with {@code waiting} commands queued.
+     *
+     * @param expectsSteps whether other partitions are sending steps. They commit in the same round as this one, so a
+     *     small frame waits for one turn of the loop, and their steps share it with new commands.
+     */
+    boolean hasRoom(Limits limits, int waiting, boolean expectsSteps) {
+        if (unconfirmed.size() >= limits.inboxCommands() || !limits.mayDecide(frames.size(), waiting)) {
+            return false;
+        }
+        if (!expectsSteps || limits.isLarge(waiting) || gathering == Gathering.DONE) {
+            return true;
+        }
+        if (gathering == Gathering.NONE) {
+            gathering = Gathering.WAITING;
+            loop.afterInput(this::gathered);
+        }
+        return false;
+    }
+
+    private void gathered() {
+        gathering = Gathering.DONE;
+        tick.run();
+        gathering = Gathering.NONE;
     }
 
     void add(DecidedFrame frame) {
@@ -84,7 +115,7 @@ final class InFlight {
 
     private void confirmed(Unconfirmed.Group group) {
         keepBehind(group.behind(), group.promises());
-        onConfirmed.run();
+        tick.run();
     }
 
     /** Sends the answers as soon as the frame with this first sequence has committed. */

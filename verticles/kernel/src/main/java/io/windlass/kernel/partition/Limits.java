@@ -115,7 +115,11 @@ public record Limits(
      * latency.
      */
     boolean mayDecide(int inFlight, int waiting) {
-        return inFlight == 0 || (inFlight < framesInFlight && waiting >= frameEvents / 8);
+        return inFlight == 0 || (inFlight < framesInFlight && isLarge(waiting));
+    }
+
+    boolean isLarge(int commands) {
+        return commands >= frameEvents / 8;
     }
 
     /**

@@ -153,6 +153,10 @@ final class Outcomes {
         all.forEach(one -> one.onReply().accept(Replies.outcomeUnknown()));
     }
 
+    boolean hasSteps() {
+        return frame != null;
+    }
+
     /** Forgets the steps of the last frame, since another one begins. */
     void beginFrame() {
         frame = null;

@@ -139,7 +139,7 @@ public final class Partition implements Consensus.Listener {
                     && upkeep.hasRoom(fetching)
                     && !inbox.isEmpty()
                     && decider.hasRoom()
-                    && inFlight.hasRoom(limits, inbox.commands())) {
+                    && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
                 decideFrame();
             }
         });
@@ -200,11 +200,6 @@ public final class Partition implements Consensus.Listener {
         return tables.digest();
     }
 
-    /** The memory that its committed rows hold, in bytes. */
-    public long memoryBytes() {
-        return tables.memoryBytes();
-    }
-
     /** Refuses new commands, waits for those in flight, then stops consensus. */
     public void stop(Runnable done) {
         inbox.clear(Reason.NO_LEADER, "the node is stopping");
@@ -238,11 +233,10 @@ public final class Partition implements Consensus.Listener {
 
     @Override
     public void committed(int inTerm, Consensus.Proposal events, FrameLocation place) {
-        if (phase == Phase.STOPPED) {
-            return;
+        if (phase != Phase.STOPPED) {
+            guarded(() -> commit(inTerm, events, place));
+            tick();
         }
-        guarded(() -> commit(inTerm, events, place));
-        tick();
     }
 
     @Override

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
  * <p>Any thread may call. The work runs on one loop, which may wait for the disk.
  */
 public final class PlacementAgent {
-    private static final long PERIOD_NANOS = 100_000_000L;
+    /** The period of a node without peers, where nothing changes unannounced. */
+    private static final long ALONE_NANOS = 1_000_000_000L;
+
     private static final long RESTART_NANOS = 1_000_000_000L;
     private static final int SNAPSHOT_INTERVAL = 1_000;
 
@@ -150,7 +152,8 @@ public final class PlacementAgent {
 
     private void tick() {
         if (isRunning) {
-            loop.schedule(this::tick, PERIOD_NANOS);
+            loop.schedule(
+                    this::tick, view.isPlaced() || settings.nodes().size() > 1 ? loop.nanosToTick() : ALONE_NANOS);
             look();
         }
     }

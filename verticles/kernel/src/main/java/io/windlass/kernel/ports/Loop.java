@@ -16,6 +16,11 @@ public interface Loop {
     /** Runs a task on the loop when {@code delayNanos} have passed. */
     void schedule(Runnable task, long delayNanos);
 
+    /** Like {@link #execute}, but an event loop first reads its sockets and runs what they bring. */
+    default void afterInput(Runnable task) {
+        execute(task);
+    }
+
     /** The delay for a periodic task, at most {@link #TICK_NANOS}. Tasks that use it share a wake-up. */
     default long nanosToTick() {
         return TICK_NANOS;

@@ -55,6 +55,9 @@ final class Membership {
     private final Runnable handOver;
     private boolean wasDeciding;
 
+    /** The {@link #standing} at which the group last needed no change. */
+    private List<Object> settled = List.of();
+
     /**
      * @param applied the newest index that this member has applied
      * @param handOver gives the lead to another member
@@ -100,6 +103,7 @@ final class Membership {
             tasks.enter(() -> lead(node));
         } else if (!leadership.leads() && wasDeciding) {
             wasDeciding = false;
+            settled = List.of();
             settings.placement().leads(Optional.empty());
         }
     }
@@ -188,12 +192,28 @@ final class Membership {
         }
     }
 
+    private List<Object> standing(RaftNode node) {
+        return List.of(
+                leadership.term(),
+                node.getEffectiveMembers().getLogIndex(),
+                settings.placement().wanted());
+    }
+
     private void lead(RaftNode node) {
+        List<Object> standing = standing(node);
+        if (standing.equals(settled)) {
+            return;
+        }
         inspect(node, report -> {
             Lead lead = describe(report);
             settings.placement().leads(Optional.of(lead));
             if (report.getStatus() == RaftNodeStatus.ACTIVE) {
                 settings.placement().wanted().ifPresent(wanted -> shed(node, report, wanted, lead));
+                boolean isAsWanted = settings.placement().wanted().stream()
+                        .allMatch(wanted -> wanted.nodes().containsAll(lead.voters()));
+                settled = isAsWanted && lead.learners().isEmpty() && standing.equals(standing(node))
+                        ? standing
+                        : List.of();
             }
         });
     }

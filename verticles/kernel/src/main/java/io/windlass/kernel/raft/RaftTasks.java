@@ -4,6 +4,8 @@ import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.task.HeartbeatTask;
 import io.windlass.kernel.ports.Loop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,6 +17,7 @@ final class RaftTasks implements RaftNodeExecutor {
     private final Runnable afterTasks;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private final ArrayDeque<Runnable> backlog = new ArrayDeque<>();
+    private final List<Runnable> ticking = new ArrayList<>();
     private boolean isPaused;
     private boolean stopped;
 
@@ -33,9 +36,18 @@ final class RaftTasks implements RaftNodeExecutor {
         loop.schedule(() -> run(action), nanos);
     }
 
-    /** Like {@link #enter}, with the next heartbeat. */
+    /** Runs an action with the next heartbeat. Called on the Raft loop. */
     void atNextTick(Runnable action) {
-        after(loop.nanosToTick(), action);
+        if (ticking.isEmpty()) {
+            after(loop.nanosToTick(), this::tick);
+        }
+        ticking.add(action);
+    }
+
+    private void tick() {
+        List<Runnable> due = List.copyOf(ticking);
+        ticking.clear();
+        due.forEach(Runnable::run);
     }
 
     /** Runs nothing after the current task until {@link #resume}. */
@@ -75,7 +87,11 @@ final class RaftTasks implements RaftNodeExecutor {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        after(task instanceof HeartbeatTask ? loop.nanosToTick() : unit.toNanos(delay) / ScaledClock.FACTOR, task);
+        if (task instanceof HeartbeatTask) {
+            atNextTick(() -> execute(task));
+        } else {
+            after(unit.toNanos(delay) / ScaledClock.FACTOR, task);
+        }
     }
 
     private void run(Runnable action) {

@@ -4,7 +4,6 @@ import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.table.RowFollower;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -33,9 +32,7 @@ final class Sweep implements RowFollower {
     /** The tick from which each row may be examined. */
     private long[] readyAt = {};
 
-    /** The rows that have changed since the last call, which comes within a tick of a change. */
-    private final BitSet changed = new BitSet();
-
+    private long tick;
     private int cursor;
 
     Sweep(int kept) {
@@ -44,9 +41,7 @@ final class Sweep implements RowFollower {
 
     /** The numbers of some rows that should leave a table of {@code count} rows. */
     List<Integer> next(int count, Deadlines deadlines, IntPredicate isFinished) {
-        long tick = deadlines.nowNanos() / TICK_NANOS;
-        changed.stream().forEach(row -> readyAt[row] = tick + REST_TICKS - 1);
-        changed.clear();
+        tick = deadlines.nowNanos() / TICK_NANOS;
         List<Integer> picked = new ArrayList<>();
         if (count - kept <= kept / BATCH_SHARE) {
             return picked;
@@ -81,7 +76,7 @@ final class Sweep implements RowFollower {
         if (row >= readyAt.length) {
             readyAt = Arrays.copyOf(readyAt, row + row / 2 + 16);
         }
-        changed.set(row);
+        readyAt[row] = tick + REST_TICKS;
     }
 
     @Override
@@ -90,7 +85,6 @@ final class Sweep implements RowFollower {
     @Override
     public void moves(int from, int to, long[] words, int at) {
         readyAt[to] = readyAt[from];
-        changed.set(to, changed.get(from));
     }
 
     @Override

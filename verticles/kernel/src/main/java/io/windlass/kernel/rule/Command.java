@@ -78,4 +78,12 @@ public interface Command<S> {
      * @param moment the current time, and the sequence that the first event would get
      */
     Outcome<S> decide(S state, Moment moment);
+
+    /**
+     * Whether a follower may forward it in one call with the commands of other clients. Its answer must come with its
+     * frame, and every release must know it.
+     */
+    default boolean isBatchable() {
+        return false;
+    }
 }

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.feature.contract.Aged;
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -123,7 +124,7 @@ class RecordArchiveTest {
 
     private void archive() {
         nowNanos += 100_000_000_000L;
-        committed.archive.<Counts>due(nowNanos).forEach(this::submit);
+        committed.archive.<Counts>due(Deadlines.at(nowNanos)).forEach(this::submit);
     }
 
     private <T> T read(Supplier<T> reader) {

@@ -2,6 +2,7 @@ package io.windlass.edge.node.hosting;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.windlass.kernel.ports.Loop;
 import java.util.concurrent.TimeUnit;
 
@@ -27,5 +28,12 @@ public final class ContextLoop implements Loop {
         } else {
             context.runOnContext(nothing -> schedule(task, delayNanos));
         }
+    }
+
+    /** Netty polls before it runs a scheduled task. */
+    @Override
+    public void afterInput(Runnable task) {
+        ContextInternal own = (ContextInternal) context;
+        var unused = own.nettyEventLoop().schedule(() -> own.dispatch(task), 0, TimeUnit.NANOSECONDS);
     }
 }

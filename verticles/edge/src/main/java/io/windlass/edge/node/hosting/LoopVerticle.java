@@ -87,7 +87,7 @@ public class LoopVerticle extends VerticleBase implements Loop {
         }
     }
 
-    private static void run(Runnable task) {
+    static void run(Runnable task) {
         try {
             task.run();
         } catch (RuntimeException | Error bug) {

@@ -1,15 +1,20 @@
 package io.windlass.edge.node.hosting;
 
 import io.micrometer.core.instrument.Counter;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.internal.ContextInternal;
 import io.windlass.kernel.log.Journal;
 import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.raft.RaftConsensus;
 import io.windlass.kernel.raft.RaftSettings;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -20,6 +25,8 @@ public final class RaftVerticle extends LoopVerticle {
     private static final long STALL_NANOS = 3 * TICK_NANOS;
 
     private final RaftRounds rounds;
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isAwake = new AtomicBoolean();
     private final Set<Counter> stalls = ConcurrentHashMap.newKeySet();
 
     /**
@@ -39,6 +46,36 @@ public final class RaftVerticle extends LoopVerticle {
     public Future<?> start() {
         watchStalls();
         return Future.succeededFuture();
+    }
+
+    /** An event loop wakes a shared thread at the end of its turn, so that one round takes all that the turn brings. */
+    @Override
+    public void execute(Runnable task) {
+        waiting.add(task);
+        if (isAwake.compareAndSet(false, true)) {
+            boolean isShared = stalls.size() > 1;
+            ContextInternal caller = ContextInternal.current();
+            if (isShared && caller != null && Context.isOnEventLoopThread()) {
+                caller.nettyEventLoop().execute(this::wake);
+            } else {
+                wake();
+            }
+        }
+    }
+
+    private void wake() {
+        schedule(this::drain, 0);
+    }
+
+    /** Leaves later tasks to the next call, so that timers get their turn. */
+    private void drain() {
+        for (int left = waiting.size(); left > 0; left--) {
+            run(waiting.remove());
+        }
+        isAwake.set(false);
+        if (!waiting.isEmpty() && isAwake.compareAndSet(false, true)) {
+            wake();
+        }
     }
 
     /** A member that has not started; its Raft loop must be this thread. */

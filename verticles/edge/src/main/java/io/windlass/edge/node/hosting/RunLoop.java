@@ -43,6 +43,11 @@ final class RunLoop implements Loop {
     }
 
     @Override
+    public void afterInput(Runnable task) {
+        loop.afterInput(() -> run(task));
+    }
+
+    @Override
     public long nanosToTick() {
         return loop.nanosToTick();
     }

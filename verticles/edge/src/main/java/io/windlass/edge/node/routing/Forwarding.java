@@ -12,6 +12,7 @@ import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -49,6 +50,8 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
             PartitionVerticle partition,
             List<Command<S>> commands,
             Consumer<List<Reply>> onReplies) {
+        // What was submitted earlier stays ahead.
+        sendBatch(partition);
         send(feature, partition, commands, replies -> {
             int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
             if (allowed > Formats.FIRST) {
@@ -63,9 +66,28 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
         });
     }
 
-    /** Submits a single command. */
+    /** Submits a single command. Those of one turn for another node travel as one {@link ForwardBatch}. */
     <S> void deliver(Feature<S> feature, PartitionVerticle partition, Command<S> command, Consumer<Reply> onReply) {
-        deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
+        if (!command.isBatchable() || partition.leadership().isHere()) {
+            deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
+            return;
+        }
+        Map<PartitionVerticle, ForwardBatch<?>> batches = callers.batches();
+        ForwardBatch<?> batch = batches.get(partition);
+        if (batch == null || !batch.offer(feature, command, onReply)) {
+            sendBatch(partition);
+            batch = new ForwardBatch<>(feature);
+            batch.offer(feature, command, onReply);
+            batches.put(partition, batch);
+            callers.home().put(() -> sendBatch(partition));
+        }
+    }
+
+    private void sendBatch(PartitionVerticle partition) {
+        ForwardBatch<?> batch = callers.batches().remove(partition);
+        if (batch != null) {
+            batch.send(this, partition);
+        }
     }
 
     /** Whether a command needs a newer format, and none can have been executed. */

@@ -3,7 +3,9 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.internal.ContextInternal;
 import io.windlass.edge.node.hosting.ContextLoop;
 import io.windlass.edge.node.hosting.Mailbox;
+import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.partition.Reply;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -11,6 +13,13 @@ import java.util.function.Consumer;
 /** Returns replies to callers, with one mailbox per calling event loop. */
 final class ReplyMailboxes {
     private final Map<ContextInternal, Mailbox<Runnable>> mailboxes = new ConcurrentHashMap<>();
+
+    private final Map<ContextInternal, Map<PartitionVerticle, ForwardBatch<?>>> batches = new ConcurrentHashMap<>();
+
+    /** The batches that the calling loop has yet to send. */
+    Map<PartitionVerticle, ForwardBatch<?>> batches() {
+        return batches.computeIfAbsent(caller(), any -> new HashMap<>());
+    }
 
     /** Returns the path for one reply to the calling loop. */
     ReplyWay<Reply> home(Consumer<Reply> onReply) {

@@ -81,6 +81,11 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
     }
 
     @Override
+    public boolean isBatchable() {
+        return true;
+    }
+
+    @Override
     public int bytes() {
         return note.isEmpty() ? USUAL_BYTES : Metadata.COMMAND_BYTES;
     }

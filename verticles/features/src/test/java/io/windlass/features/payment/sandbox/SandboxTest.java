@@ -9,6 +9,7 @@ import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.PaymentSettings.Fault;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.feature.Effect;
+import io.windlass.kernel.rule.Deadlines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ class SandboxTest {
         return new PaymentEffects(
                 shop.committed(),
                 settings,
-                shop.node.nowNanos() + Duration.ofSeconds(seconds).toNanos());
+                Deadlines.at(shop.node.nowNanos() + Duration.ofSeconds(seconds).toNanos()));
     }
 
     private List<String> webhooks(int seconds, Fault... faults) {
