@@ -31,7 +31,7 @@ enum Cost {
     ONE_PARTITION_WRITES(0.095, 10),
     ONE_PARTITION_SYNCS(0.095, 10),
     TWELVE_PARTITIONS_MESSAGES(3.86, 10),
-    TWELVE_PARTITIONS_WRITES(3.97, 10),
+    TWELVE_PARTITIONS_WRITES(3.78, 10),
     TWELVE_PARTITIONS_SYNCS(1.19, 10),
 
     // The same: an idle second with 12 partitions. The allocated bytes include the simulator's own.
@@ -39,7 +39,7 @@ enum Cost {
     IDLE_WRITES(0, 10),
     IDLE_SYNCS(0, 10),
     IDLE_BYTES_READ(0, 15),
-    IDLE_ALLOCATED(3_200_000, 15);
+    IDLE_ALLOCATED(1_620_000, 15);
 
     private final double today;
     private final int marginPercent;

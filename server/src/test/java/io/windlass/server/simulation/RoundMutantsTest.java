@@ -15,11 +15,11 @@ class RoundMutantsTest {
 
     private static final Map<String, SourceMutant> PLANTED = Map.of(
             "a round does not sync the journal",
-            in("log/Journal", "file.sync();", "if (offset == 0) { file.sync(); }"),
+            in("log/RaftJournal", "file.sync();", "if (offset == 0) { file.sync(); }"),
             "a checkpoint does not sync the segments",
-            in("log/Journal", "for (DiskFile segment : unsynced) { segment.sync(); }", ""),
+            in("log/RaftJournal", "for (DiskFile segment : unsynced) { segment.sync(); }", ""),
             "a checkpoint keeps its epoch",
-            in("log/Journal", "epoch = entropy.next();", ""),
+            in("log/RaftJournal", "epoch = entropy.next();", "").tryingFirst(30),
             "a torn batch is replayed",
             in("log/JournalBatch", "&& journal.getInt(at) == checksum(journal, at, length)", ""),
             "a replay leaves out the last batch",

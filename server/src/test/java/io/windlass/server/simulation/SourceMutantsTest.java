@@ -104,9 +104,8 @@ public class SourceMutantsTest {
                     "a frame takes more than fits into it",
                     new SourceMutant(
                             KERNEL + "partition/FrameBuilder.java",
-                            "events.forEach(event -> codec.write(event, sink));\n"
-                                    + "        if (sink.length() > bytesMax) {",
-                            "events.forEach(event -> codec.write(event, sink));\n" + "        if (count < 0) {"),
+                            "events.forEach(this::write);\n" + "        if (sink.length() > bytesMax) {",
+                            "events.forEach(this::write);\n" + "        if (count < 0) {"),
                     "a frame is larger than the limit"),
             new Planted(
                     "the digest keeps rows that were removed",

@@ -1,7 +1,7 @@
 package io.windlass.server.simulation.harness;
 
-import io.windlass.kernel.log.Journal;
 import io.windlass.kernel.log.LogSettings;
+import io.windlass.kernel.log.RaftJournal;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.raft.RaftSettings;
 import java.util.EnumSet;
@@ -169,8 +169,8 @@ public record Drawn(
     }
 
     /** A journal that fills within a few dozen rounds, and leaves larger frames to their segments; makes no draw. */
-    Journal.Settings journal() {
-        return new Journal.Settings("money", 512, Math.max(32, first.log().frameBytesMax() / 512 * 8), () -> true);
+    RaftJournal.Settings journal() {
+        return new RaftJournal.Settings("money", 512, Math.max(32, first.log().frameBytesMax() / 512 * 8), () -> true);
     }
 
     /** A copy for the named node, with a clock of its own. */

@@ -3,9 +3,9 @@ package io.windlass.server.simulation.harness;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.log.Journal;
 import io.windlass.kernel.log.JournalReplay;
 import io.windlass.kernel.log.LogReader;
+import io.windlass.kernel.log.RaftJournal;
 import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
@@ -164,7 +164,7 @@ public final class NodeUnderTest implements Service, Caller.Site {
         Disk lent = lending.disk(disk);
         int boot = boots;
         raftLoop = loop(() -> isUp() && boots == boot);
-        rounds = new RaftRounds(raftLoop, Runnable::run, new Journal(lent, chance.fork(), drawn.journal()));
+        rounds = new RaftRounds(raftLoop, Runnable::run, new RaftJournal(lent, chance.fork(), drawn.journal()));
         startProcess(lent);
         try {
             // No task of the process has run yet.

@@ -141,8 +141,8 @@ final class Incoming implements PeerSocket.End {
     }
 
     /**
-     * Sends a small answer over this node's own connection, in one write with the requests and Raft messages of the turn:
-     * the reply to a run of steps then travels with its verdicts.
+     * Sends a small answer over this node's own connection, in one write with the requests and Raft messages of the
+     * turn: the reply to a run of steps then travels with its verdicts.
      */
     private boolean rides(Peer peer, Frame answer) {
         return answer.kind() == FrameKind.ANSWER

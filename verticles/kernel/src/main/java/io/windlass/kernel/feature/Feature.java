@@ -118,9 +118,9 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     }
 
     /**
-     * The commands that are due. The leader asks when it takes over, after a commit has changed a table of the feature's
-     * state, at its {@link Deadlines}, and as long as the answer is not empty. So a command may be submitted again before
-     * it has committed, and must detect that.
+     * The commands that are due. The leader asks when it takes over, after a commit has changed a table of the
+     * feature's state, at its {@link Deadlines}, and as long as the answer is not empty. So a command may be submitted
+     * again before it has committed, and must detect that.
      */
     default List<Command<S>> due(S committed, Deadlines deadlines) {
         return List.of();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The writes of one round in a {@link Journal}. A batch begins at a block boundary; numbers are little-endian.
+ * The writes of one round in a {@link RaftJournal}. A batch begins at a block boundary; numbers are little-endian.
  *
  * <pre>
  *   CRC32C of the rest u32 | length u32 | epoch u64 | writes

@@ -23,13 +23,13 @@ import java.util.function.Consumer;
 public final class RaftRounds {
     private final Loop loop;
     private final Consumer<Runnable> network;
-    private final Journal journal;
+    private final RaftJournal journal;
     private final Map<SegmentedLog, Consumer<Optional<Throwable>>> unsynced = new LinkedHashMap<>();
     private List<Runnable> outbox = new ArrayList<>();
     private boolean isOpen;
 
     /** {@code network} runs the sends of a round as one task, which makes one write for each peer. */
-    public RaftRounds(Loop loop, Consumer<Runnable> network, Journal journal) {
+    public RaftRounds(Loop loop, Consumer<Runnable> network, RaftJournal journal) {
         this.loop = loop;
         this.network = network;
         this.journal = journal;
@@ -38,10 +38,12 @@ public final class RaftRounds {
     /** The rounds of a replica that has its thread to itself. */
     public static RaftRounds ofOneReplica(PartitionPorts ports) {
         return new RaftRounds(
-                ports.raftLoop(), Runnable::run, new Journal(ports.disk(), ports.entropy(), Journal.Settings.OFF));
+                ports.raftLoop(),
+                Runnable::run,
+                new RaftJournal(ports.disk(), ports.entropy(), RaftJournal.Settings.OFF));
     }
 
-    public Journal journal() {
+    public RaftJournal journal() {
         return journal;
     }
 

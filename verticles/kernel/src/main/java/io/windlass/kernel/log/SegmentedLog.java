@@ -20,7 +20,7 @@ import java.util.TreeSet;
 public final class SegmentedLog implements Closeable {
     private final Disk disk;
     private final LogSettings settings;
-    private final Journal journal;
+    private final RaftJournal journal;
     private final TreeMap<Long, FrameLocation> recent = new TreeMap<>();
     private ByteBuffer staged;
     private DiskFile file;
@@ -32,11 +32,11 @@ public final class SegmentedLog implements Closeable {
 
     /** Opens the log for appending at the {@code end} that recovery found. */
     public SegmentedLog(Disk disk, LogSettings settings, LogEnd end) throws IOException {
-        this(disk, settings, end, new Journal(disk, () -> 0, Journal.Settings.OFF));
+        this(disk, settings, end, new RaftJournal(disk, () -> 0, RaftJournal.Settings.OFF));
     }
 
     /** The same for a log that shares {@code journal} with others. */
-    public SegmentedLog(Disk disk, LogSettings settings, LogEnd end, Journal journal) throws IOException {
+    public SegmentedLog(Disk disk, LogSettings settings, LogEnd end, RaftJournal journal) throws IOException {
         this.disk = disk;
         this.journal = journal;
         this.settings = settings;

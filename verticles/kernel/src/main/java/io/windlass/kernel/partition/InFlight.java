@@ -25,6 +25,7 @@ final class InFlight {
     private final Clock clock;
     private final PartitionObserver observer;
     private final Unconfirmed unconfirmed;
+    private final Consensus consensus;
     private final Loop loop;
     private final Runnable tick;
     private Gathering gathering = Gathering.NONE;
@@ -44,6 +45,7 @@ final class InFlight {
         this.unconfirmed = new Unconfirmed(consensus, world.partitionLoop(), this::confirmed);
         this.loop = world.partitionLoop();
         this.tick = tick;
+        this.consensus = consensus;
     }
 
     /** Whether no frame of the current leadership is in flight. */
@@ -66,6 +68,7 @@ final class InFlight {
      */
     boolean hasRoom(Limits limits, int waiting, boolean expectsSteps) {
         if (unconfirmed.size() >= limits.inboxCommands() || !limits.mayDecide(frames.size(), waiting)) {
+            consensus.commandsWait();
             return false;
         }
         if (!expectsSteps || limits.isLarge(waiting) || gathering == Gathering.DONE) {

@@ -26,6 +26,9 @@ public interface Consensus {
      */
     void propose(int term, Proposal events);
 
+    /** A hint that commands wait for the commit of a frame, so that another will follow it soon. */
+    default void commandsWait() {}
+
     /**
      * A read barrier for linearizable reads. Calls {@code onDone} on the partition's loop with true
      * once everything committed in the group before this call has been delivered here, or with

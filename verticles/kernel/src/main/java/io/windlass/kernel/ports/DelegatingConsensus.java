@@ -61,4 +61,9 @@ public class DelegatingConsensus implements Consensus {
     public long lackedIndex() {
         return consensus.lackedIndex();
     }
+
+    @Override
+    public void commandsWait() {
+        consensus.commandsWait();
+    }
 }

@@ -30,7 +30,6 @@ final class Notices {
 
     private int unhurried;
     private int durable = Integer.MAX_VALUE;
-    private boolean isDelivering;
 
     /**
      * @param segmentBytes the size of a log segment, which also caps the backlog
@@ -89,11 +88,6 @@ final class Notices {
         waiting.subList(Math.min(durable, waiting.size()), waiting.size()).clear();
     }
 
-    /** Whether the partition is handling a notice, such as a commit. Called on the partition's loop. */
-    boolean isDelivering() {
-        return isDelivering;
-    }
-
     /** Delivers the collected notices. */
     void deliver() {
         long bytes = weight;
@@ -122,9 +116,8 @@ final class Notices {
         unhurried = 0;
         waiting = new ArrayList<>();
         partitionLoop.execute(() -> {
-            isDelivering = true;
             batch.forEach(notice -> notice.accept(listener));
-            isDelivering = false;
+
             behind.run();
         });
     }

@@ -65,6 +65,9 @@ public final class RaftConsensus implements Consensus {
     private boolean failed;
     private volatile long lackedIndex = Long.MAX_VALUE;
 
+    /** Used on the partition's loop. */
+    private boolean haveCommandsWaited;
+
     /** A replica that has not started; its files are on {@code world.disk()}. */
     public RaftConsensus(PartitionPorts world, RaftSettings settings) {
         this(world, settings, RaftRounds.ofOneReplica(world));
@@ -86,8 +89,14 @@ public final class RaftConsensus implements Consensus {
     }
 
     @Override
+    public void commandsWait() {
+        haveCommandsWaited = true;
+    }
+
+    @Override
     public void propose(int term, Proposal events) {
-        boolean hasQueued = notices.isDelivering();
+        boolean hasQueued = haveCommandsWaited;
+        haveCommandsWaited = false;
         tasks.enter(() -> replica.ifPresent(running -> running.propose(term, events, hasQueued)));
     }
 

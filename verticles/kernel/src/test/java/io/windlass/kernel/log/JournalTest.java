@@ -28,8 +28,8 @@ class JournalTest {
     private final List<String> syncs = new ArrayList<>();
     private final long[] durable = new long[3];
     private boolean isAllowed = true;
-    private final Journal journal =
-            new Journal(disk, random::nextLong, new Journal.Settings("money", 512, 32, () -> isAllowed));
+    private final RaftJournal journal =
+            new RaftJournal(disk, random::nextLong, new RaftJournal.Settings("money", 512, 32, () -> isAllowed));
 
     private static LogSettings settings(int log) {
         return new LogSettings("log-" + log, log, 8_192, 1_024, 2_048);

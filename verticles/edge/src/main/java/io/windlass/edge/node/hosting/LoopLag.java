@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures the lag of the event loop that it is deployed on, as the delay of a 5 ms timer. Any stall (a long task, garbage
- * collection, CPU contention) is measured to within those 5 ms. An idle loop is measured every 100 ms.
+ * Measures the lag of the event loop that it is deployed on, as the delay of a 5 ms timer. Any stall (a long task,
+ * garbage collection, CPU contention) is measured to within those 5 ms. An idle loop is measured every 100 ms.
  *
  * <p>{@code windlass.loop.lag} is a histogram, so infrequent scrapes miss nothing; its maximum
  * covers the last 8 to 10 s. Deploy one per loop; each is tagged with its thread name.

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.internal.ContextInternal;
-import io.windlass.kernel.log.Journal;
+import io.windlass.kernel.log.RaftJournal;
 import io.windlass.kernel.log.RaftRounds;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.PartitionPorts;
@@ -37,9 +37,9 @@ public final class RaftVerticle extends LoopVerticle {
      */
     public RaftVerticle(String name, NodeResources machine, Consumer<Runnable> network, IntSupplier format) {
         super("raft-" + name);
-        var journal = new Journal.Settings(
-                name, JOURNAL_BLOCK_BYTES, JOURNAL_BLOCKS, () -> format.getAsInt() >= Journal.FORMAT);
-        this.rounds = new RaftRounds(this, network, new Journal(machine.disk(), machine.entropy(), journal));
+        var journal = new RaftJournal.Settings(
+                name, JOURNAL_BLOCK_BYTES, JOURNAL_BLOCKS, () -> format.getAsInt() >= RaftJournal.FORMAT);
+        this.rounds = new RaftRounds(this, network, new RaftJournal(machine.disk(), machine.entropy(), journal));
     }
 
     @Override

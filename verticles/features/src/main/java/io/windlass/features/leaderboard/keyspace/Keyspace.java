@@ -15,13 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The hashes and expiries of one partition. A deleted hash loses its name at once and its fields
  * later, so no event has to walk a large hash. Used on the partition's loop.
  */
 public final class Keyspace {
+    private static final long MILLI = 1_000_000;
 
     private final Records<Id128, KeyRow> keys;
     private final Records<HashField.Id, HashField> fields;
@@ -103,8 +103,11 @@ public final class Keyspace {
 
     /** The same, and the next expiry is a deadline. */
     public List<KeyRow> expired(Deadlines deadlines, int limit) {
-        long nowMillis = TimeUnit.NANOSECONDS.toMillis(deadlines.nowNanos());
-        deadlines.timer().accept(TimeUnit.MILLISECONDS.toNanos(byExpiry.end(0, nowMillis + 1, 1)));
+        long nowMillis = deadlines.nowNanos() / MILLI;
+        long nextMillis = byExpiry.end(0, nowMillis + 1, 1);
+        if (nextMillis < Long.MAX_VALUE / MILLI) {
+            deadlines.timer().accept(nextMillis * MILLI);
+        }
         return expired(nowMillis, limit);
     }
 

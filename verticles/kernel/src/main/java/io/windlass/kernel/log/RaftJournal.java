@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The file is created by the first write that needs it. Used by one Raft thread.
  */
-public final class Journal {
+public final class RaftJournal {
     /** The first format whose releases replay a journal. */
     public static final int FORMAT = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RaftJournal.class);
     private static final int BATCH_SHARE = 8;
     private static final int WRITE_SHARE = 32;
 
@@ -65,7 +65,7 @@ public final class Journal {
     }
 
     /** A journal without a file; {@link JournalReplay} has removed that of the last process. */
-    public Journal(Disk disk, Entropy entropy, Settings settings) {
+    public RaftJournal(Disk disk, Entropy entropy, Settings settings) {
         this.disk = disk;
         this.entropy = entropy;
         this.settings = settings;
