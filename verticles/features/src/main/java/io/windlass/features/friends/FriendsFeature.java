@@ -1,8 +1,6 @@
 package io.windlass.features.friends;
 
-import io.windlass.features.friends.state.Expiries;
 import io.windlass.features.friends.state.Friends;
-import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -20,7 +18,6 @@ import io.windlass.kernel.spi.locations.Positions;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,12 +25,6 @@ import java.util.stream.Stream;
 /** Declares the tables, messages, endpoints and signals of nearby friends. */
 public final class FriendsFeature implements Feature<Friends> {
     static final String NAME = "friends";
-
-    /** The maximum number of due commands per poll. */
-    private static final int DUE_MAX = 100;
-
-    /** The maximum number of friendships copied to other partitions per poll. */
-    private static final int TOLD_MAX = 1_000;
 
     private final LiveRules rules;
     private final Trails trails;
@@ -119,36 +110,19 @@ public final class FriendsFeature implements Feature<Friends> {
         return List.of(FriendsEndpoints.SAME_USER);
     }
 
-    @Override
-    public List<Command<Friends>> due(Friends committed, Deadlines deadlines) {
-        List<Command<Friends>> due = new ArrayList<>();
-        committed.due(deadlines, DUE_MAX).forEach(pair -> due.add(new ForgetFriendship(pair)));
-        committed.dueOnOneSide(deadlines, DUE_MAX).forEach(pair -> due.add(new Expiry.ExpireSharing(pair)));
-        committed.deletedAfter(0, DUE_MAX).stream()
-                .filter(user -> deadlines.delayedBy(rules.inactiveNanos()).isDue(user.atNanos()))
-                .forEach(user -> due.add(new UserDeletion.ForgetDeletion(user.id(), user.sequence())));
-        return due;
-    }
-
     /** Copies each changed friendship to the second user's partition. */
-    @Override
-    public List<Errand<Friends>> errands(Friends committed) {
-        return committed.toTell(TOLD_MAX).stream()
-                .map(friendship -> {
-                    Pair pair = committed.pair(friendship);
-                    CopyFriendship copy = CopyFriendship.of(friendship, pair);
-                    Expiries.Sides sides = committed.sides(pair);
-                    return new Errand<Friends>(
-                            pair.toSecond(),
-                            sides.equals(Expiries.Sides.NONE) ? copy : new Expiry.CopyExpiries(copy, sides),
-                            pair.toFirst(),
-                            new ConfirmFriendship(pair, friendship.decidedNanos()));
-                })
-                .toList();
-    }
-
     @Override
     public Optional<Signals<Friends>> signals() {
         return Optional.of(new LiveSignals(rules, trails, positions));
+    }
+
+    @Override
+    public List<Command<Friends>> due(Friends committed, Deadlines deadlines) {
+        return new FriendsTimers(rules).due(committed, deadlines);
+    }
+
+    @Override
+    public List<Errand<Friends>> errands(Friends committed) {
+        return new FriendsTimers(rules).errands(committed);
     }
 }

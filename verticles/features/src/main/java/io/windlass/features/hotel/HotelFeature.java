@@ -18,6 +18,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.field.Glossary;
@@ -27,16 +28,13 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Hotels and their reservations. */
-public final class HotelFeature implements ChannelFeature<Hotels> {
+public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeature<Hotels> {
 
     private static final List<MessageType<Command<Hotels>>> OWN = MessageTypes.<Command<Hotels>>of(HotelCommand.class);
 
@@ -106,16 +104,6 @@ public final class HotelFeature implements ChannelFeature<Hotels> {
     @Override
     public Hotels state(TableSource source) {
         return new Hotels(source, payments, kept);
-    }
-
-    @Override
-    public Outcome<Hotels> decide(Command<Hotels> command, Hotels decided, Moment moment) {
-        return decided.archive().decide(command, decided, moment);
-    }
-
-    @Override
-    public <T> T read(Hotels committed, Supplier<T> reader) {
-        return committed.archive().read(reader);
     }
 
     @Override

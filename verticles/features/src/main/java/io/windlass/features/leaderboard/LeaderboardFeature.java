@@ -17,9 +17,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.feature.Effect;
-import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.format.Formats;
@@ -36,7 +33,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Declares the tables, messages and endpoints of leaderboards. */
-public final class LeaderboardFeature implements Feature<Leaderboards> {
+public final class LeaderboardFeature implements WinnersDueWork {
     /** A purge moves rows, which reorders the ties of one command, so a few tombstones stay. */
     private static final int TOMBSTONES_KEPT = 1_000;
 
@@ -108,16 +105,6 @@ public final class LeaderboardFeature implements Feature<Leaderboards> {
     @Override
     public List<Command<Leaderboards>> due(Leaderboards committed, Deadlines deadlines) {
         return KeyCommand.due(committed, deadlines, tombstonesKept);
-    }
-
-    @Override
-    public List<Errand<Leaderboards>> errands(Leaderboards committed) {
-        return committed.winners().errands();
-    }
-
-    @Override
-    public List<Effect<Leaderboards>> effects(Leaderboards committed, Deadlines deadlines) {
-        return committed.winners().effects(deadlines);
     }
 
     @Override

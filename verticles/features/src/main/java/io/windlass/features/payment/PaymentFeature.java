@@ -44,6 +44,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.channel.ChannelFeature;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.feature.ArchivingFeature;
 import io.windlass.kernel.feature.Effect;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.protocol.Page;
@@ -53,17 +54,14 @@ import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
-import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The payment system: charges, refunds, payouts and reconciliation. */
-public final class PaymentFeature implements ChannelFeature<Payments> {
+public final class PaymentFeature implements ChannelFeature<Payments>, ArchivingFeature<Payments> {
     private static final int DUE_MAX = 1_000;
 
     private static final List<MessageType<Command<Payments>>> COMMANDS =
@@ -154,16 +152,6 @@ public final class PaymentFeature implements ChannelFeature<Payments> {
     @Override
     public Payments state(TableSource source) {
         return new Payments(source, settings, kept);
-    }
-
-    @Override
-    public Outcome<Payments> decide(Command<Payments> command, Payments decided, Moment moment) {
-        return decided.archive().decide(command, decided, moment);
-    }
-
-    @Override
-    public <T> T read(Payments committed, Supplier<T> reader) {
-        return committed.archive().read(reader);
     }
 
     @Override

@@ -13,11 +13,8 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.AccessRules;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Glossary;
 import io.windlass.kernel.query.LogJob;
-import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
@@ -32,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The message queue, served over HTTP and the Kafka protocol. */
-public final class QueueFeature implements Feature<Topics> {
+public final class QueueFeature implements QueueDueWork {
     private final Unpacker unpacker;
     private final boolean spreads;
     private final List<Endpoint<Topics>> endpoints;
@@ -115,16 +112,6 @@ public final class QueueFeature implements Feature<Topics> {
     }
 
     @Override
-    public List<Command<Topics>> due(Topics committed, Deadlines deadlines) {
-        return QueueTimers.of(committed, deadlines);
-    }
-
-    @Override
-    public List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
-        return QueueTimers.fromLog(committed, deadlines);
-    }
-
-    @Override
     public Optional<NeededEvents.Finder<Topics>> neededEvents() {
         return Optional.of(RetainedEvents::in);
     }
@@ -132,11 +119,6 @@ public final class QueueFeature implements Feature<Topics> {
     @Override
     public Optional<Broker<Topics>> broker(SharedTable.Source tables) {
         return Optional.of(new KafkaBroker(unpacker, tables, spreads));
-    }
-
-    @Override
-    public List<Errand<Topics>> errands(Topics committed) {
-        return QueueTimers.errands(committed);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.windlass.features.webhooks;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.effect.Announcement;
-import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.NodeCall;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
@@ -104,30 +103,8 @@ public final class WebhooksFeature implements Feature<Webhooks> {
     public List<Effect<Webhooks>> effects(Webhooks committed, Deadlines deadlines) {
         return committed.index.due(deadlines).stream()
                 .flatMap(delivery -> committed.webhookOf(delivery).stream()
-                        .map(webhook -> send(committed, delivery, webhook, deadlines.nowNanos())))
+                        .map(webhook -> DeliveryAttempts.send(committed, delivery, webhook, deadlines.nowNanos())))
                 .toList();
-    }
-
-    private static Effect<Webhooks> send(Webhooks committed, Delivery delivery, Webhook webhook, long nowNanos) {
-        int attempt = delivery.retry().attempts();
-        return new Effect<>(
-                delivery.webhook() + "/" + delivery.id().deliveryId() + "/" + attempt,
-                () -> webhook.request(delivery.news(), committed.standing(webhook.id()), nowNanos),
-                result -> note(
-                        new WebhooksCommand.NoteAttempt(delivery.id(), attempt, result.isSuccess(), words(result)),
-                        result));
-    }
-
-    private static WebhooksCommand note(WebhooksCommand.NoteAttempt attempt, CallResult result) {
-        boolean isRefused = result.isGone() || (!result.isSuccess() && result.retryAfterSeconds() > 0);
-        return isRefused
-                ? new WebhooksCommand.NoteRefusal(attempt, result.isGone(), result.retryAfterSeconds())
-                : attempt;
-    }
-
-    private static String words(CallResult result) {
-        String words = result.words();
-        return words.substring(0, Math.min(words.length(), Delivery.RESULT_CHARS_MAX));
     }
 
     /** The request that hands an announcement to this feature. */

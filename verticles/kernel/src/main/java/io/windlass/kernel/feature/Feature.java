@@ -46,7 +46,7 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     List<MessageType<Event<S>>> events();
 
     /**
-     * Decides one of its commands. A feature with a {@code RecordArchive} lets that do it.
+     * Decides one of its commands. An {@link ArchivingFeature} lets its archive do it.
      *
      * @throws io.windlass.kernel.table.RowNotFetchedException to be called again with further rows
      */
@@ -55,7 +55,7 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
     }
 
     /**
-     * Runs a reader of its committed rows. A feature with a {@code RecordArchive} lets that do it.
+     * Runs a reader of its committed rows. An {@link ArchivingFeature} lets its archive do it.
      *
      * @throws io.windlass.kernel.table.RowNotFetchedException to be called again with further rows
      */

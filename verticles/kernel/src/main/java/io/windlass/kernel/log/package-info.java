@@ -16,6 +16,9 @@
  * middle</em> and the replica refuses to start; above it the tail is <em>torn</em> and is cut by
  * zeroing it.
  *
+ * <p>The logs of one thread are written together, in {@link RaftRounds}. Their small writes share one sync of a {@link
+ * RaftJournal}, which a start replays into the segments before anything reads them.
+ *
  * <p>The oldest segments may go, whole ones: the snapshots of the partition say which it begins
  * with. Or they move to the archive, compressed, where all readers find them at the same offsets.
  * Events of them that a feature still needs stay in {@link KeptFiles}.

@@ -19,9 +19,9 @@
  *   ReplicaCopy, ReplicaGroup   a replica's record while it does not run, for backup and restore
  * </pre>
  *
- * <p>The library runs as tasks on one loop that may wait: appending and syncing happen there, never
- * on a partition's loop. A group of one is an ordinary group whose majority is one, so that one
- * node and three nodes are one code path.
+ * <p>The library runs as tasks on one loop that may wait: appending and syncing happen there, never on a partition's
+ * loop. Replicas share that loop and its syncs, see {@code FrameStore}. A group of one is an ordinary group whose
+ * majority is one, so that one node and three nodes are one code path.
  *
  * <p>A Raft snapshot is only a log position, and <em>the library never installs one</em>. A member
  * that lags is sent what it lacks as ordinary appends: by the library as long as that has the

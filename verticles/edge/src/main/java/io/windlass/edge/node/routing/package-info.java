@@ -1,9 +1,9 @@
 /**
- * A node's partitions on Vert.x: one event loop for each partition, one worker thread for its Raft
- * member and log, one entry point for all protocols.
+ * A node's partitions on Vert.x: one event loop for each partition, shared threads for their Raft
+ * members and logs, one entry point for all protocols.
  *
  * <pre>
- *   HTTP loop --Mailbox--> partition's loop --ContextLoop--> Raft worker (append, sync)
+ *   HTTP loop --Mailbox--> partition's loop ----propose----> RaftVerticle (append, sync)
  *       ^------Mailbox-----------'   ^----------------------------'
  * </pre>
  *
