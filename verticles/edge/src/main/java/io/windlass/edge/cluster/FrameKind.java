@@ -1,6 +1,5 @@
 package io.windlass.edge.cluster;
 
-import java.util.Arrays;
 import java.util.Optional;
 
 /** The kinds of frames. */
@@ -42,6 +41,11 @@ enum FrameKind {
 
     /** The kind with a number; empty if this version has none. */
     static Optional<FrameKind> of(int code) {
-        return Arrays.stream(ALL).filter(kind -> kind.code == code).findFirst();
+        for (FrameKind kind : ALL) {
+            if (kind.code == code) {
+                return Optional.of(kind);
+            }
+        }
+        return Optional.empty();
     }
 }

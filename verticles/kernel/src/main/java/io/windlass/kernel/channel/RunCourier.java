@@ -12,11 +12,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Sends the committed steps of a partition while this node leads it: one run at a time to each
- * receiver. Steps that are not in memory, as after a change of leader, are read from the log once
+ * Sends the committed steps of a partition while this node leads it: one large run at a time to each
+ * receiver, or a few small ones. Steps that are not in memory, as after a change of leader, are read from the log once
  * the receiver has said which it lacks. Used on the partition's loop.
  */
 final class RunCourier<S extends ChannelState> {
+    /** Further runs follow those in flight up to these bounds, so that they reach the receiver's next frame. */
+    private static final int WINDOW_RUNS = 4;
+
+    private static final int SMALL_RUN_BYTES = 16 << 10;
+
     private final RunFeature<S> feature;
     private final Carrier carrier;
     private final Clock clock;
@@ -53,6 +58,11 @@ final class RunCourier<S extends ChannelState> {
         private final int receiver;
         private final RunQueue queue = new RunQueue();
         private long attempt;
+        private int runsInFlight;
+
+        /** The last step in flight, if a further run may follow it; else 0. */
+        private long offered;
+
         private boolean isResting;
         private long restsUntil;
 
@@ -62,7 +72,13 @@ final class RunCourier<S extends ChannelState> {
 
         /** {@code hasHeard} tells that the receiver has just said how far it is. */
         void goOn(Partition partition, boolean hasHeard) {
-            if (!partition.isLeading() || (isResting && clock.monotonicNanos() - restsUntil < 0)) {
+            if (!partition.isLeading()) {
+                return;
+            }
+            if (isResting && clock.monotonicNanos() - restsUntil < 0) {
+                if (offered > 0 && runsInFlight < WINDOW_RUNS) {
+                    queue.after(offered).ifPresent(run -> send(partition, run, attempt));
+                }
                 return;
             }
             long sent = feature.runPeers(partition.committed(feature)).sent(receiver);
@@ -70,7 +86,7 @@ final class RunCourier<S extends ChannelState> {
                 isResting = false;
                 return;
             }
-            long own = ++attempt;
+            long own = nextAttempt();
             rest(Courier.PATIENCE_NANOS);
             Optional<Run> next = queue.next();
             if (next.isEmpty() && hasHeard) {
@@ -83,7 +99,16 @@ final class RunCourier<S extends ChannelState> {
             }
         }
 
+        /** Makes the replies to all runs in flight count for nothing but what they confirm. */
+        private long nextAttempt() {
+            runsInFlight = 0;
+            offered = 0;
+            return ++attempt;
+        }
+
         private void send(Partition partition, Run run, long own) {
+            runsInFlight++;
+            offered = run.count() > 0 && run.bytes().length <= SMALL_RUN_BYTES ? run.last() : 0;
             carrier.carry(receiver, feature, List.of(feature.taking(run)), replies -> {
                 long received =
                         replies.isEmpty() ? -1 : AnswerNumbers.of(replies.get(0).answer(), RunCommand.RECEIVED);
@@ -109,10 +134,13 @@ final class RunCourier<S extends ChannelState> {
                 return;
             }
             if (hasSucceeded) {
-                isResting = false;
+                runsInFlight = Math.max(0, runsInFlight - 1);
+                rest(Courier.PATIENCE_NANOS);
+                isResting = runsInFlight > 0;
                 collect(partition);
                 goOn(partition, true);
             } else {
+                nextAttempt();
                 rest(Courier.PAUSE_NANOS);
             }
         }

@@ -56,10 +56,18 @@ final class RunQueue {
 
     /** The next message; empty if its first step is not in memory. */
     Optional<Run> next() {
+        return after(taken);
+    }
+
+    /** The message that follows the step at {@code sequence}; empty if its first step is not in memory. */
+    Optional<Run> after(long sequence) {
         List<Run> some = new ArrayList<>();
-        long last = taken;
+        long last = sequence;
         int size = 0;
         for (Run run : runs) {
+            if (run.last() <= sequence) {
+                continue;
+            }
             size += run.bytes().length;
             boolean goesOn =
                     some.isEmpty() ? run.previous(0) <= last : run.previous(0) == last && size <= MESSAGE_BYTES;

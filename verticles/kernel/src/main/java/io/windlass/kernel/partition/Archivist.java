@@ -97,7 +97,7 @@ final class Archivist {
 
     private void makeIfDue() {
         filesDue = ageing.filesDue();
-        if (isSealing || isResting || isClosed) {
+        if (filesDue == 0 || isSealing || isResting || isClosed) {
             return;
         }
         Optional<RowsToSeal> due = ageing.due();
