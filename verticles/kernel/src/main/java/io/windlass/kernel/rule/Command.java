@@ -81,7 +81,7 @@ public interface Command<S> {
 
     /**
      * Whether a follower may forward it in one call with the commands of other clients. Its answer must come with its
-     * frame, and every release must know it.
+     * frame.
      */
     default boolean isBatchable() {
         return false;

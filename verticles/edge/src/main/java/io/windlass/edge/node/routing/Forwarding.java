@@ -68,7 +68,8 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
 
     /** Submits a single command. Those of one turn for another node travel as one {@link ForwardBatch}. */
     <S> void deliver(Feature<S> feature, PartitionVerticle partition, Command<S> command, Consumer<Reply> onReply) {
-        if (!command.isBatchable() || partition.leadership().isHere()) {
+        // During an upgrade, one command that the leader does not know would fail the others.
+        if (!command.isBatchable() || partition.leadership().isHere() || format.inUse() < ForwardBatch.FORMAT) {
             deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
             return;
         }

@@ -16,6 +16,11 @@ import java.util.Optional;
 @Message(value = 0x0114, format = 2)
 public record NotedTransfer(Transfer transfer) implements WalletCommand, IdempotentCommand<Wallets> {
     @Override
+    public boolean isBatchable() {
+        return true;
+    }
+
+    @Override
     public int bytes() {
         return transfer.bytes();
     }
