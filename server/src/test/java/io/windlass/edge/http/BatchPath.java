@@ -5,6 +5,7 @@ import io.windlass.edge.http.batch.BatchLimits;
 import io.windlass.edge.http.batch.BatchReader;
 import io.windlass.edge.http.batch.BatchResults;
 import io.windlass.edge.http.batch.HighestPositions;
+import io.windlass.edge.json.JsonScanner;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.edge.request.BatchContext;
 import io.windlass.edge.request.BatchItem;
@@ -117,7 +118,8 @@ final class BatchPath<S> {
         ItemPacker<S> packer = ItemPacker.of(tables, verb, item, around).orElseThrow();
         Optional<Malformed> why = reader.read(body, new Packed(packer));
         if (why.isPresent()) {
-            return why.toString();
+            // As the endpoint does, for the line and column of the error.
+            return reader.read(body, new Records()).toString();
         }
         unusualCount = (int) IntStream.range(0, packer.count())
                 .filter(i -> packer.unusual(i).isPresent())
@@ -162,6 +164,11 @@ final class BatchPath<S> {
         @Override
         public void add(BatchItem one) {
             packer.add(one);
+        }
+
+        @Override
+        public boolean scan(JsonScanner in) {
+            return packer.scan(in);
         }
 
         @Override

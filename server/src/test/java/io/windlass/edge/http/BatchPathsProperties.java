@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,11 +29,36 @@ class BatchPathsProperties {
         String body = "{\"transfers\":["
                 + DrawnBatches.usual("0f8fad5b-d9cb-469f-a165-70867728950e")
                 + ","
-                + DrawnBatches.usual("t-1")
-                + "]}";
+                + described("t-2", "rent") + "," + DrawnBatches.usual("t-1") + "]}";
         String answer = path.packed(body.getBytes(StandardCharsets.UTF_8));
         assertTrue(answer.contains("SUCCEEDED"), answer);
         assertEquals(0, path.unusualCount());
+    }
+
+    @Seeds(10)
+    void soTheyDoWithDescriptionsAndWithAByteChangedBehindPlainItems(long seed) {
+        Random random = new Random(seed);
+        List<String> texts =
+                List.of("rent", "", " a ", "x".repeat(200), "x".repeat(201), "\u007f", "a\\nb", "\\\"", "Müller");
+        BatchPath<?> records = BatchPath.fresh();
+        BatchPath<?> packed = BatchPath.fresh();
+        for (int batch = 0; batch < 100; batch++) {
+            byte[] body = Stream.generate(() -> described(
+                            "t-" + random.nextInt(300), texts.get(random.nextInt(1 + random.nextInt(texts.size())))))
+                    .limit(4)
+                    .collect(Collectors.joining(" ,\n", "{ \"transfers\": [", "]}"))
+                    .getBytes(StandardCharsets.UTF_8);
+            if (random.nextBoolean()) {
+                body[random.nextInt(body.length)] = (byte) "{}[],:\"\\ 1".charAt(random.nextInt(10));
+            }
+
+            assertEquals(records.byRecords(body), packed.packed(body), new String(body, StandardCharsets.UTF_8));
+            assertEquals(records.digest(), packed.digest());
+        }
+    }
+
+    private static String described(String id, String text) {
+        return "{\"description\":\"" + text + "\"," + DrawnBatches.usual(id).substring(1);
     }
 
     private static void compare(BatchPath<?> records, BatchPath<?> packed, DrawnBatches drawn) {

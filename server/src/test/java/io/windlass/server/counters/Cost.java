@@ -8,8 +8,8 @@ import java.util.Locale;
 enum Cost {
     // Bytes that all threads of a default node allocate for one operation.
     BINARY_TRANSFER_ALLOCATED(1_010, 15),
-    JSON_TRANSFER_ALLOCATED(2_340, 15),
-    DESCRIBED_TRANSFER_ALLOCATED(7_830, 15),
+    JSON_TRANSFER_ALLOCATED(2_190, 15),
+    DESCRIBED_TRANSFER_ALLOCATED(3_420, 15),
     SINGLE_TRANSFER_ALLOCATED(19_200, 15),
     ZINCRBY_ALLOCATED(5_620, 15),
     STREAMED_EVENT_ALLOCATED(6_990, 15),

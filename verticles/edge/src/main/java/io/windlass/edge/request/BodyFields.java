@@ -1,9 +1,11 @@
 package io.windlass.edge.request;
 
+import io.windlass.edge.json.JsonScanner;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.packed.ItemTexts;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.stream.IntStream;
 final class BodyFields {
     private final int[] places;
     private final String[] names;
+    private final byte[][] quoted;
     private final JsonValues.Names serialized;
 
     private BodyFields(List<Field<?>> fields, Predicate<Field<?>> isMember) {
@@ -24,6 +27,7 @@ final class BodyFields {
                 .filter(i -> isMember.test(fields.get(i)))
                 .toArray();
         names = IntStream.of(places).mapToObj(i -> fields.get(i).name()).toArray(String[]::new);
+        quoted = Arrays.stream(names).map(JsonScanner::quoted).toArray(byte[][]::new);
         serialized = new JsonValues.Names(names);
     }
 
@@ -63,8 +67,34 @@ final class BodyFields {
             if (found == JsonValues.STRANGE || texts.isSet(places[found]) || !in.text(texts, places[found])) {
                 return false;
             }
-            guess = found + 1 < places.length ? found + 1 : 0;
+            guess = next(found);
         }
+    }
+
+    /** Scans an object into {@code texts}; false unless it has only plain strings, each for another field. */
+    boolean scan(JsonScanner in, ItemTexts texts) {
+        int guess = 0;
+        for (char opener = '{'; in.takes(opener); opener = ',') {
+            int tried = 0;
+            while (!in.name(quoted[guess])) {
+                guess = next(guess);
+                if (++tried == quoted.length) {
+                    return false;
+                }
+            }
+            if (texts.isSet(places[guess]) || !in.takes(':') || !in.text(texts, places[guess])) {
+                return false;
+            }
+            if (in.takes('}')) {
+                return true;
+            }
+            guess = next(guess);
+        }
+        return false;
+    }
+
+    private int next(int field) {
+        return field + 1 < places.length ? field + 1 : 0;
     }
 
     /** Continues where {@link #read(JsonValues, ItemTexts)} has stopped. */

@@ -1,5 +1,6 @@
 package io.windlass.edge.request;
 
+import io.windlass.edge.json.JsonScanner;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Packing;
@@ -58,17 +59,33 @@ public final class ItemPacker<S> {
         public <T extends SharedTable> T shared(Class<T> type) {
             return published.shared(type);
         }
+
+        @Override
+        public boolean writes(int format) {
+            return published.writes(format);
+        }
     }
 
     /** Reads the current JSON object as an item. */
     public void add(JsonValues in) throws IOException {
         texts.begin();
-        boolean isTexts = reader.texts(in, texts);
+        boolean isTexts = reader.body().read(in, texts);
         if (isTexts && !in.hasTrouble() && packing.add()) {
             outcomes.add();
         } else {
             addUnusual(isTexts ? reader.item(context, in, texts) : reader.itemOn(context, in, texts));
         }
+    }
+
+    /** Scans a plain and valid item that another one follows, and moves to that one. Adds nothing on false. */
+    public boolean scan(JsonScanner in) {
+        texts.begin();
+        if (reader.body().scan(in, texts) && in.takes(',') && in.sees('{') && packing.add()) {
+            outcomes.add();
+            return true;
+        }
+        texts.cancel();
+        return false;
     }
 
     /** Adds a malformed item for an element that is not an object. */
@@ -115,7 +132,7 @@ public final class ItemPacker<S> {
 
     /** Returns the parsed item if it did not take the fast path. */
     public Optional<BatchItem> unusual(int item) {
-        return Optional.ofNullable(unusual.get(item));
+        return unusual.isEmpty() ? Optional.empty() : Optional.ofNullable(unusual.get(item));
     }
 
     /** The position of an item's answer, formatted for clients; empty if it has none. */

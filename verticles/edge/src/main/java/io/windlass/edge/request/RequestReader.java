@@ -150,19 +150,19 @@ public final class RequestReader {
         return item(context, in, body.read(in, raws), raws);
     }
 
-    /** Reads the current object into {@code texts}; on false, continue with {@link #itemOn}. */
-    boolean texts(JsonValues in, ItemTexts texts) throws IOException {
-        return body.read(in, texts);
+    /** The fields of its body. */
+    BodyFields body() {
+        return body;
     }
 
-    /** Builds the item from an object that {@link #texts} read completely. */
+    /** Builds the item from an object that is in {@code texts} completely. */
     BatchItem item(BatchContext context, JsonValues in, ItemTexts texts) {
         Object[] raws = raws(context.path());
         body.take(texts, raws);
         return item(context, in, Optional.empty(), raws);
     }
 
-    /** Finishes parsing an object that {@link #texts} read only partly. */
+    /** Finishes parsing an object that is in {@code texts} only partly. */
     BatchItem itemOn(BatchContext context, JsonValues in, ItemTexts texts) throws IOException {
         Object[] raws = raws(context.path());
         return item(context, in, body.readOn(in, texts, raws), raws);

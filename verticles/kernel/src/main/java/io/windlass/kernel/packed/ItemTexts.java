@@ -15,7 +15,7 @@ import java.util.Arrays;
  */
 public final class ItemTexts {
     /** The maximum length of a field. */
-    public static final int CHARS_MAX = 64;
+    public static final int CHARS_MAX = 200;
 
     private static final int LENGTH_BITS = 8;
     private static final int LENGTH_MASK = (1 << LENGTH_BITS) - 1;
@@ -56,11 +56,8 @@ public final class ItemTexts {
      * does not fit.
      */
     public boolean set(int field, char[] chars, int from, int charCount) {
-        if (charCount > CHARS_MAX || length + charCount >= START_MAX) {
+        if (!makeRoom(charCount)) {
             return false;
-        }
-        if (length + charCount > bytes.length) {
-            bytes = Arrays.copyOf(bytes, bytes.length * 2);
         }
         int all = 0;
         for (int i = 0; i < charCount; i++) {
@@ -71,9 +68,39 @@ public final class ItemTexts {
         if (all >= 0x80) {
             return false;
         }
+        keep(field, charCount);
+        return true;
+    }
+
+    /** The same for bytes that are known to be ASCII. */
+    public boolean set(int field, byte[] ascii, int from, int byteCount) {
+        if (!makeRoom(byteCount)) {
+            return false;
+        }
+        System.arraycopy(ascii, from, bytes, length, byteCount);
+        keep(field, byteCount);
+        return true;
+    }
+
+    private boolean makeRoom(int charCount) {
+        if (charCount > CHARS_MAX || length + charCount >= START_MAX) {
+            return false;
+        }
+        if (length + charCount > bytes.length) {
+            bytes = Arrays.copyOf(bytes, bytes.length * 2);
+        }
+        return true;
+    }
+
+    private void keep(int field, int charCount) {
         places[(count - 1) * fields + field] = (length << LENGTH_BITS) | (charCount + 1);
         length += charCount;
-        return true;
+    }
+
+    /** Takes back the current item. */
+    public void cancel() {
+        count--;
+        Arrays.fill(places, count * fields, (count + 1) * fields, 0);
     }
 
     /** Whether a field of the current item is set. */

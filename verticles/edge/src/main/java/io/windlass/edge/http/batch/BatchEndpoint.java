@@ -47,9 +47,10 @@ record BatchEndpoint<S>(
     /** Reads a body that is one JSON object. */
     Read<ReadBatch> read(BatchContext context, byte[] bytes) {
         Optional<ItemPacker<S>> packer = ItemPacker.of(service, verb, reader.item(), context);
-        return packer.isPresent()
-                ? read(bytes, new PackedBatch<>(this, packer.get()))
-                : read(bytes, new RecordBatch(this, context));
+        // A syntax error may name a line and column, which only a parse of the whole body knows.
+        return packer.map(items -> read(bytes, new PackedBatch<>(this, items)))
+                .filter(Read.Good.class::isInstance)
+                .orElseGet(() -> read(bytes, new RecordBatch(this, context)));
     }
 
     private <B extends ReadBatch & BatchReader.Items> Read<ReadBatch> read(byte[] bytes, B batch) {

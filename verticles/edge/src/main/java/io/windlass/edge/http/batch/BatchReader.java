@@ -1,6 +1,7 @@
 package io.windlass.edge.http.batch;
 
 import io.windlass.edge.json.JsonReader;
+import io.windlass.edge.json.JsonScanner;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.edge.request.BatchContext;
 import io.windlass.edge.request.BatchItem;
@@ -10,6 +11,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -29,6 +31,11 @@ public record BatchReader(String member, RequestReader item, BatchLimits limits)
         /** Adds a malformed item for an element that is not an object. */
         void add(BatchItem item);
 
+        /** See {@code ItemPacker.scan}. */
+        default boolean scan(JsonScanner in) {
+            return false;
+        }
+
         /** The number of items. */
         int count();
     }
@@ -38,11 +45,30 @@ public record BatchReader(String member, RequestReader item, BatchLimits limits)
      * malformed.
      */
     public Optional<Malformed> read(byte[] body, Items items) {
-        Read<Items> read = JsonReader.read(body, in -> {
+        Read<Items> read = JsonReader.read(withoutScanned(body, items), in -> {
             items(in, items);
             return items;
         });
         return read instanceof Read.Bad<Items> bad ? Optional.of(bad.why()) : Optional.empty();
+    }
+
+    /** Scans the leading plain items, and returns the body without them. The parser judges the rest and the end. */
+    private byte[] withoutScanned(byte[] body, Items items) {
+        JsonScanner in = new JsonScanner(body);
+        if (!(in.takes('{') && in.name(JsonScanner.quoted(member)) && in.takes(':') && in.takes('['))) {
+            return body;
+        }
+        int first = in.position();
+        int end = first;
+        while (items.count() < limits.itemsMax() && items.scan(in)) {
+            end = in.position();
+        }
+        if (end == first) {
+            return body;
+        }
+        byte[] rest = Arrays.copyOfRange(body, end - first, body.length);
+        System.arraycopy(body, 0, rest, 0, first);
+        return rest;
     }
 
     /** Parses one NDJSON line. */

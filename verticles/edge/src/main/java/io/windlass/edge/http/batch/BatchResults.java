@@ -68,15 +68,17 @@ public final class BatchResults {
 
     /** Renders the results of packed commands as one JSON object. */
     public Buffer json(ItemPacker<?> items) {
-        return write(items.count(), out -> {
-            out.writeStartObject();
-            out.writeFieldName(RESULTS);
-            out.writeStartArray();
+        Buffer bytes = Buffer.buffer(USUAL_BYTES * (items.count() + 1)).appendString("{\"results\":[");
+        SuccessTemplate successes = new SuccessTemplate(idName.getValue(), bytes);
+        return write(bytes, out -> {
             for (int i = 0; i < items.count(); i++) {
-                result(out, items, i);
+                if (!successes.write(items, i)) {
+                    result(out, items, i);
+                    out.flush();
+                }
             }
-            out.writeEndArray();
-            out.writeEndObject();
+            successes.flush();
+            out.writeRaw("]}");
         });
     }
 
@@ -192,7 +194,10 @@ public final class BatchResults {
     }
 
     private static Buffer write(int items, Step step) {
-        Buffer bytes = Buffer.buffer(USUAL_BYTES * (items + 1));
+        return write(Buffer.buffer(USUAL_BYTES * (items + 1)), step);
+    }
+
+    private static Buffer write(Buffer bytes, Step step) {
         try (JsonGenerator json = JsonWriter.generator(bytes)) {
             step.write(json);
         } catch (IOException e) {

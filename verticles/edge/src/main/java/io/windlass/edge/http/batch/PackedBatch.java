@@ -1,6 +1,7 @@
 package io.windlass.edge.http.batch;
 
 import io.vertx.core.buffer.Buffer;
+import io.windlass.edge.json.JsonScanner;
 import io.windlass.edge.json.JsonValues;
 import io.windlass.edge.request.BatchItem;
 import io.windlass.edge.request.ItemPacker;
@@ -16,6 +17,11 @@ record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items) implements
     @Override
     public void add(BatchItem item) {
         items.add(item);
+    }
+
+    @Override
+    public boolean scan(JsonScanner in) {
+        return items.scan(in);
     }
 
     @Override

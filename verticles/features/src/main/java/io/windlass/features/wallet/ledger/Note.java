@@ -36,6 +36,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     /** The note of a transfer that has none. */
     public static final Note NONE = new Note("", Metadata.NONE, Optional.empty());
 
+    private static final Optional<Details> BLANK_DETAILS = Optional.of(new Details(Optional.empty(), ""));
     private static final int AMOUNT = 1;
     private static final int REST = 2;
     private static final int DETAILS = 4;
@@ -73,11 +74,15 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
 
     /** The description and the metadata of a request, with details if the cluster writes them. */
     public static Note of(Request request) {
-        Note note = new Note(
+        return of(
                 request.find(WalletFields.DESCRIPTION).orElse(""),
                 request.find(WalletFields.METADATA).orElse(Metadata.NONE),
-                Optional.empty());
-        return request.writes(FORMAT) ? note.dated(Optional.empty()) : note;
+                request.writes(FORMAT));
+    }
+
+    /** The note of a request; {@code hasDetails} if the cluster writes {@link #FORMAT}. */
+    public static Note of(String description, Metadata metadata, boolean hasDetails) {
+        return new Note(description, metadata, Optional.empty(), hasDetails ? BLANK_DETAILS : Optional.empty());
     }
 
     /**
@@ -97,7 +102,7 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
     }
 
     public boolean isEmpty() {
-        return equals(NONE);
+        return !hasText() && original.isEmpty() && details.isEmpty();
     }
 
     /** Whether the client has written anything into it. */

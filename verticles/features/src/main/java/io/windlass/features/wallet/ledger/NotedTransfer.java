@@ -44,12 +44,21 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Idempot
         long amount = wanted.transfer.amount();
         Optional<WalletRejection> no = Transfer.refusal(source, destination, amount, transfer.currency())
                 .or(() -> state.reversals().refusal(wanted.transfer));
-        return no.isPresent()
-                ? refuse(wanted, Denial.of(no.get(), source))
-                : Outcome.logged(new TransferNoted(
-                        wanted,
-                        Posting.of(state, source, -amount, 0, 0),
-                        Posting.of(state, destination, amount, 0, 0)));
+        return no.isPresent() ? refuse(wanted, Denial.of(no.get(), source)) : Outcome.logged(wanted.moved(state));
+    }
+
+    /** Like {@link Transfer#usual}, for a transfer that reverses nothing. */
+    public Optional<Event<Wallets>> usual(Wallets state, Moment moment) {
+        return Transfer.isUsual(state, transfer.id(), transfer.amount(), transfer.currency(), moment)
+                ? Optional.of(moved(state))
+                : Optional.empty();
+    }
+
+    private TransferNoted moved(Wallets state) {
+        return new TransferNoted(
+                this,
+                Posting.of(state, state.debited(), -transfer.amount(), 0, 0),
+                Posting.of(state, state.credited(), transfer.amount(), 0, 0));
     }
 
     private static Outcome<Wallets> refuse(NotedTransfer wanted, Denial denial) {

@@ -195,16 +195,21 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
      */
     public static Optional<Event<Wallets>> usual(
             Wallets state, CommandId id, long amount, int currency, Moment moment) {
+        return isUsual(state, id, amount, currency, moment)
+                ? Optional.of(Transferred.between(state, state.debited(), state.credited(), id, amount))
+                : Optional.empty();
+    }
+
+    static boolean isUsual(Wallets state, CommandId id, long amount, int currency, Moment moment) {
         AccountView source = state.debited();
         AccountView destination = state.credited();
         boolean mayBeMisrouted = !source.isCustomer()
                 && !destination.isCustomer()
                 && state.stripes().count() > 0;
-        boolean isUsual = !mayBeMisrouted
+        return !mayBeMisrouted
                 && !id.isInFuture(moment.timeNanos())
                 && !state.isUsed(source.name(), id.value())
                 && refusal(source, destination, amount, currency).isEmpty();
-        return isUsual ? Optional.of(Transferred.between(state, source, destination, id, amount)) : Optional.empty();
     }
 
     /** The refusal of an amount between two existing accounts, if there is one. */

@@ -6,6 +6,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Money has moved, and the transfer has a note.
@@ -51,6 +52,11 @@ public record TransferNoted(NotedTransfer cause, Posting from, Posting to) imple
     @Override
     public Phases phases(Moment moment) {
         return Phases.local(moment, Optional.empty());
+    }
+
+    @Override
+    public void countBusinessEvents(Wallets state, Moment moment, Consumer<String> counter) {
+        counter.accept(EventNames.TRANSFER_SUCCEEDED);
     }
 
     @Override

@@ -26,6 +26,10 @@ final class KeptNames {
                 : Optional.empty();
     }
 
+    boolean hasRoom(ItemTexts texts, int field) {
+        return places[place(texts, field)] == null;
+    }
+
     void keep(int tenant, ItemTexts texts, int field, Id128 name) {
         places[place(texts, field)] = new Kept(tenant, texts.copy(field), name.high(), name.low());
     }

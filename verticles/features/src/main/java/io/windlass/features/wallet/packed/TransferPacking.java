@@ -4,6 +4,8 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
+import io.windlass.features.wallet.ledger.Metadata;
+import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Packing;
@@ -16,7 +18,7 @@ import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
 
 /**
- * Packs the transfers of a batch that have five valid required fields and no optional ones. Other
+ * Packs the transfers of a batch that have five valid required fields and at most a description. Other
  * items take the normal reader, which reports errors.
  */
 public final class TransferPacking implements Packing<Wallets> {
@@ -34,15 +36,25 @@ public final class TransferPacking implements Packing<Wallets> {
     /** Shared by all batches: accounts recur, and hashing an id is as costly as parsing it. */
     private static final KeptNames NAMES = new KeptNames();
 
+    /**
+     * With more accounts than places, most entries would be evicted unread: each costs the collector more than a hash.
+     */
+    private static final int KEPT_EVERY = 16;
+
+    private static final Optional<Note> NO_NOTE = Optional.of(Note.NONE);
+
     private final int tenant;
+    private final boolean hasDetails;
     private final Catalog catalog;
     private final ItemTexts texts;
     private final WrittenTransfers transfers;
+    private int misses;
     private String code = "";
     private Optional<Currency> currency = Optional.empty();
 
     public TransferPacking(Around around, ItemTexts texts, ItemOutcomes outcomes) {
         this.tenant = around.tenant();
+        this.hasDetails = around.writes(Note.FORMAT);
         this.catalog = around.shared(Catalog.class);
         this.texts = texts;
         this.transfers = new WrittenTransfers(tenant, catalog, texts, outcomes);
@@ -50,7 +62,7 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public boolean add() {
-        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(DESCRIPTION) || texts.isSet(METADATA)) {
+        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(METADATA)) {
             return false;
         }
         CharSequence amount = texts.view(AMOUNT);
@@ -63,11 +75,25 @@ public final class TransferPacking implements Packing<Wallets> {
         Optional<CommandId> id = id(texts.view(ID));
         Optional<Id128> from = name(FROM);
         Optional<Id128> to = name(TO);
-        if (id.isEmpty() || from.isEmpty() || to.isEmpty() || from.equals(to)) {
+        Optional<Note> note = note();
+        if (note.isEmpty() || id.isEmpty() || from.isEmpty() || to.isEmpty() || from.equals(to)) {
             return false;
         }
         transfers.add(id.get(), from.get(), to.get(), units.value(), known.get().number());
+        if (note.get().hasText()) {
+            transfers.describeLast(note.get());
+        }
         return true;
+    }
+
+    /** Empty if the description is not valid. */
+    private Optional<Note> note() {
+        if (texts.view(DESCRIPTION).isEmpty()) {
+            return NO_NOTE;
+        }
+        return WalletFields.DESCRIPTION.read(texts.view(DESCRIPTION).toString()) instanceof Read.Good<String> text
+                ? Optional.of(Note.of(text.value(), Metadata.NONE, hasDetails))
+                : Optional.empty();
     }
 
     /** Parses a transaction id; a UUID needs no further validation. */
@@ -87,7 +113,9 @@ public final class TransferPacking implements Packing<Wallets> {
         }
         String text = texts.view(field).toString();
         Id128 name = Wallets.name(tenant, text);
-        NAMES.keep(tenant, texts, field, name);
+        if (misses++ % KEPT_EVERY == 0 || NAMES.hasRoom(texts, field)) {
+            NAMES.keep(tenant, texts, field, name);
+        }
         return Optional.of(name);
     }
 

@@ -7,6 +7,8 @@ import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.GuardedBatch;
+import io.windlass.features.wallet.ledger.Note;
+import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.runs.SourceStepped;
@@ -75,6 +77,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     private long[] words = new long[USUAL_ITEMS * WORDS];
     private int count;
 
+    /** The transfers that have a description, by index; null for the others. */
+    private Transfer[] described = {};
+
     /** The items that were answered before they were routed. */
     private final BitSet refused = new BitSet();
 
@@ -93,6 +98,18 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         set(at + ID, id.value());
         words[at + AMOUNT] = amount;
         words[at + KIND] |= currency;
+    }
+
+    /** Gives a note to the transfer that was added last. */
+    void describeLast(Note note) {
+        if (described.length < count) {
+            described = Arrays.copyOf(described, words.length / WORDS);
+        }
+        described[count - 1] = transfer(count - 1).with(note);
+    }
+
+    private boolean isDescribed(int index) {
+        return index < described.length && described[index] != null;
     }
 
     void add(Verb.Intent<Wallets> intent) {
@@ -137,7 +154,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
                 batch.add(index, record(index), records.get(index).route(), partitions);
             } else if (kind(index) > RECORD && catalog.isStriped(pair(index, FROM))) {
                 Transfer transfer = transfer(index);
-                batch.add(index, transfer, catalog.route(transfer), partitions);
+                batch.add(index, local(transfer), catalog.route(transfer), partitions);
             }
         }
         return batch.isEmpty() ? Optional.empty() : Optional.of(any -> batch.claim(partitions, first, this::refuse));
@@ -204,6 +221,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         boolean isThere = kind(index) != RECORD
                 && view(state, index, FROM_HANDLE, FROM, state.debited())
                 && view(state, index, TO_HANDLE, TO, state.credited());
+        if (isThere && isDescribed(index)) {
+            return new NotedTransfer(described[index]).usual(state, moment);
+        }
         return isThere
                 ? Transfer.usual(state, id(index), word(index, AMOUNT), currency(index), moment)
                 : Optional.empty();
@@ -235,7 +255,11 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         }
         Transfer transfer = transfer(index);
         int partition = partition(index);
-        return partition == 0 ? transfer : new TransferAcross(transfer, partition, true);
+        return partition == 0 ? local(transfer) : new TransferAcross(transfer, partition, true);
+    }
+
+    private static Command<Wallets> local(Transfer transfer) {
+        return transfer.note().isEmpty() ? transfer : new NotedTransfer(transfer);
     }
 
     @Override
@@ -266,6 +290,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     }
 
     private Transfer transfer(int index) {
+        if (isDescribed(index)) {
+            return described[index];
+        }
         return new Transfer(
                 id(index),
                 tenant,

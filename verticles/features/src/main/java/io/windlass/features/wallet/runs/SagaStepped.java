@@ -14,7 +14,6 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -115,14 +114,11 @@ public record SagaStepped(RunEvent<Wallets> step) implements WalletEvent, Linked
     @Override
     public Event<Wallets> expanded(Wallets state) {
         if (step instanceof DestinationStepped credit) {
-            return credit.withPayeeId(idOf(credit.account().orElseThrow().handle(), state));
+            return credit.withPayeeId(
+                    state.idBytesOf(credit.account().orElseThrow().handle()));
         }
         SourceStepped debit = (SourceStepped) step;
-        return debit.withPayerId(idOf(debit.payer(), state));
-    }
-
-    private static byte[] idOf(long handle, Wallets state) {
-        return state.idOf(handle).getBytes(StandardCharsets.UTF_8);
+        return debit.withPayerId(state.idBytesOf(debit.payer()));
     }
 
     /** Only the row of an open transfer and the rows of reversals need the id. */
