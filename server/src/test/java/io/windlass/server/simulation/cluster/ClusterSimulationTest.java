@@ -35,7 +35,8 @@ class ClusterSimulationTest {
                 42,
                 54,
                 1_797_949_551_607L,
-                1_797_961_529_116L
+                1_797_961_529_116L,
+                1_798_553_805_115L
             })
     void aSeedThatHasFoundSomethingStaysGreen(long seed) {
         assertEquals(Optional.empty(), run(seed, 3).failure());

@@ -14,7 +14,9 @@ import io.windlass.kernel.raft.ReplicaPlacement.Wanted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -53,6 +55,11 @@ final class Membership {
     private final Departure departure;
     private final LongSupplier applied;
     private final Runnable handOver;
+    private final LongSupplier millis;
+
+    /** By node, the time of the first JOIN since its present member was last heard. */
+    private final Map<String, Long> contestedMillis = new HashMap<>();
+
     private boolean wasDeciding;
 
     /** The {@link #standing} at which the group last needed no change. */
@@ -77,6 +84,7 @@ final class Membership {
         this.departure = departure;
         this.applied = applied;
         this.handOver = handOver;
+        this.millis = library::millis;
     }
 
     /** Asks to join as long as this member has no vote, or may have been removed. */
@@ -177,19 +185,32 @@ final class Membership {
         }
     }
 
-    private static void admit(RaftNode node, RaftNodeReport report, RaftEndpoint member, long has) {
+    private void admit(RaftNode node, RaftNodeReport report, RaftEndpoint member, long has) {
         RaftGroupMembers members = report.getCommittedMembers();
         Optional<RaftEndpoint> earlier = members.getMembers().stream()
                 .filter(other -> node(other).equals(node(member)))
                 .filter(other -> !other.equals(member))
                 .findFirst();
         if (earlier.isPresent()) {
-            change(node, earlier.get(), MembershipChangeMode.REMOVE_MEMBER);
+            if (isGone(earlier.get(), report)) {
+                change(node, earlier.get(), MembershipChangeMode.REMOVE_MEMBER);
+            }
         } else if (!members.getMembers().contains(member)) {
             change(node, member, MembershipChangeMode.ADD_LEARNER);
         } else if (!votes(members, member) && has >= members.getLogIndex() && isNear(report, member)) {
             change(node, member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
         }
+    }
+
+    /**
+     * Whether a member has stayed silent while another one of its node kept asking. A single JOIN may be a late one of
+     * a disk that is gone, and a member that reads its own removal stops for good.
+     */
+    private boolean isGone(RaftEndpoint earlier, RaftNodeReport report) {
+        long now = millis.getAsLong();
+        long heard = report.getHeartbeatTimestamps().getOrDefault(earlier, now);
+        long since = contestedMillis.merge(node(earlier), now, (first, latest) -> heard > first ? latest : first);
+        return now - since > Library.LOST_MILLIS / 2;
     }
 
     private List<Object> standing(RaftNode node) {
