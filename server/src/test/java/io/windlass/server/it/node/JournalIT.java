@@ -1,5 +1,6 @@
 package io.windlass.server.it.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
@@ -55,7 +56,9 @@ class JournalIT {
                         .expect(200)
                         .has("/posted", "1.00");
             }
+            assertEquals(0, server.terminate(), server::stderr);
         }
+        assertEquals(0, data.resolve("journal").toFile().list().length);
     }
 
     private static Got pay(RunningServer server, int account) {

@@ -29,7 +29,9 @@ public final class DamagedLogException extends IOException {
                 offset,
                 what,
                 "In a cluster, empty the data directory of this node and start again: it copies the data from the"
-                        + " others. Restore a single node from a backup.");
+                        + " others. A single node needs a restore from a backup, unless only its process"
+                        + " has ended, and not the machine or the disk: then the logs are complete, so delete"
+                        + " journal and partitions/*.needs-journal.");
     }
 
     /** The damage with its file and offset, without advice. */

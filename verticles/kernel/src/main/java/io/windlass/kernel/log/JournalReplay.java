@@ -10,14 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the journals that the last process has left. */
 public final class JournalReplay {
     /** The directory of all journals of a node. */
     public static final String DIRECTORY = "journal";
 
-    /** The suffix of a marker that tells a lost or blank journal from one that was never finished. */
-    static final String IN_USE = ".in-use";
+    /** A marker tells a lost or blank journal from one that was never finished. It lies with the logs that need it. */
+    private static final String MARKERS = "partitions";
+
+    private static final String MARKER_SUFFIX = ".needs-journal";
 
     private JournalReplay() {}
 
@@ -36,9 +39,17 @@ public final class JournalReplay {
             }
         }
         for (String journal : journals(disk)) {
-            disk.unlink(journal + IN_USE);
-            disk.unlink(journal);
+            delete(disk, journal);
         }
+    }
+
+    static String marker(String journal) {
+        return MARKERS + journal.substring(DIRECTORY.length()) + MARKER_SUFFIX;
+    }
+
+    static void delete(Disk disk, String journal) throws IOException {
+        disk.unlink(marker(journal));
+        disk.unlink(journal);
     }
 
     /** Whether segments of a stopped node lack bytes that a journal has, as after a power failure. */
@@ -79,9 +90,12 @@ public final class JournalReplay {
     }
 
     private static List<String> journals(ReadableDisk disk) throws IOException {
-        return disk.list(DIRECTORY).stream()
-                .map(name -> DIRECTORY + "/" + name.replace(IN_USE, ""))
+        Stream<String> marked = disk.list(MARKERS).stream()
+                .filter(name -> name.endsWith(MARKER_SUFFIX))
+                .map(name -> name.replace(MARKER_SUFFIX, ""));
+        return Stream.concat(disk.list(DIRECTORY).stream(), marked)
                 .distinct()
+                .map(name -> DIRECTORY + "/" + name)
                 .toList();
     }
 
@@ -94,7 +108,7 @@ public final class JournalReplay {
             reader.read(0, content);
             batches = JournalBatch.readAll(content.flip());
         }
-        if (batches.isEmpty() && siblings(disk, journal).contains(journal + IN_USE)) {
+        if (batches.isEmpty() && siblings(disk, marker(journal)).contains(marker(journal))) {
             throw DamagedLogException.ofJournal(journal, 0, "the header is unreadable");
         }
         int end = 0;

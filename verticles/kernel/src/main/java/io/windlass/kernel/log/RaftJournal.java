@@ -32,6 +32,7 @@ public final class RaftJournal {
     private final Disk disk;
     private final Entropy entropy;
     private final Settings settings;
+    private final String path;
     private final byte[] zeroBlock;
     private final Set<DiskFile> unsynced = new LinkedHashSet<>();
     private Optional<IOException> failure = Optional.empty();
@@ -69,6 +70,7 @@ public final class RaftJournal {
         this.disk = disk;
         this.entropy = entropy;
         this.settings = settings;
+        this.path = JournalReplay.DIRECTORY + "/" + settings.name();
         this.zeroBlock = new byte[settings.blockBytes()];
     }
 
@@ -78,8 +80,16 @@ public final class RaftJournal {
         logs++;
     }
 
-    void leave() {
+    /** Releases the last segment of a log that closes. The last log deletes the file, so a clean stop leaves none. */
+    void leave(DiskFile segment) throws IOException {
         logs--;
+        release(segment);
+        if (logs == 0 && state == State.OPEN && failure.isEmpty()) {
+            state = State.UNAVAILABLE;
+            file.close();
+            JournalReplay.delete(disk, path);
+            state = State.ABSENT;
+        }
     }
 
     /** Adds a write to the batch of this round; false if its segment has to be synced instead. */
@@ -160,7 +170,7 @@ public final class RaftJournal {
 
     /** Without room for the file, the logs sync their own segments until there is some. */
     private void create() {
-        String path = JournalReplay.DIRECTORY + "/" + settings.name();
+
         try {
             if (disk.pressure() != DiskPressure.NONE || !disk.hasRoom(settings.bytes())) {
                 return;
@@ -171,7 +181,7 @@ public final class RaftJournal {
             }
             batch = ByteBuffer.allocateDirect(settings.bytes() / BATCH_SHARE).order(ByteOrder.LITTLE_ENDIAN);
             beginEpoch();
-            disk.replace(path + JournalReplay.IN_USE, new byte[] {1});
+            disk.replace(JournalReplay.marker(path), new byte[] {1});
             state = State.OPEN;
         } catch (IOException e) {
             state = State.UNAVAILABLE;

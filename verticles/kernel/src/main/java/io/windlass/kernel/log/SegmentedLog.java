@@ -164,9 +164,9 @@ public final class SegmentedLog implements Closeable {
     @Override
     public void close() throws IOException {
         isClosed = true;
-        journal.leave();
+
         try (DiskFile last = file) {
-            journal.release(last);
+            journal.leave(last);
         }
     }
 

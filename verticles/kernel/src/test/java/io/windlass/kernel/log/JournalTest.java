@@ -132,6 +132,31 @@ class JournalTest {
     }
 
     @Test
+    void aCleanStopLeavesNothingButTheLogs() throws IOException {
+        open(2);
+        round(PAYLOAD_BYTES);
+        for (SegmentedLog log : logs) {
+            log.close();
+        }
+
+        assertEquals(List.of(settings(0).path(1), settings(1).path(1)), disk.paths());
+    }
+
+    @Test
+    void afterAKillTheLogsAreCompleteWithoutTheJournal() throws IOException {
+        open(2);
+        round(PAYLOAD_BYTES);
+        disk.kill();
+        disk.restart();
+        disk.deleteTree("journal");
+        disk.delete("partitions/money.needs-journal");
+
+        JournalReplay.run(disk);
+
+        assertEquals(List.of(1L, 1L), List.of(recovered(0), recovered(1)));
+    }
+
+    @Test
     void truncatedFramesDoNotComeBack() throws IOException {
         open(3);
         round(PAYLOAD_BYTES);
@@ -174,7 +199,7 @@ class JournalTest {
     @Test
     void aLostJournalIsNamed() throws IOException {
         fiveRoundsAndNoPower();
-        disk.lose(FILE);
+        disk.deleteTree("journal");
 
         String refusal = assertThrows(DamagedLogException.class, () -> JournalReplay.run(disk))
                 .getMessage();
