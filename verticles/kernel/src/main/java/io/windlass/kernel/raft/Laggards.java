@@ -1,12 +1,13 @@
 package io.windlass.kernel.raft;
 
 import io.microraft.RaftEndpoint;
+import io.microraft.report.RaftNodeReport;
 import io.windlass.kernel.ports.Clock;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The positions that the other members have reported to this leader lately. Used on the Raft loop.
+ * What this leader has heard of the other members lately. Used on the Raft loop.
  */
 final class Laggards {
     /** The time for which a silent member is expected back: enough for a restart. */
@@ -14,6 +15,9 @@ final class Laggards {
 
     private final Clock clock;
     private final Map<Object, Heard> heard = new HashMap<>();
+
+    /** By node, the time of the first JOIN since its present member was last heard. */
+    private final Map<String, Long> contestedMillis = new HashMap<>();
 
     private record Heard(long index, long atNanos) {}
 
@@ -35,5 +39,17 @@ final class Laggards {
             }
         }
         return lowest;
+    }
+
+    /**
+     * Whether a member has stayed silent while another one of its node kept asking. A single JOIN may be a late one of
+     * a disk that is gone, and a member that reads its own removal stops for good.
+     */
+    boolean isGone(RaftEndpoint earlier, RaftNodeReport report) {
+        long now = new ScaledClock(clock).millis();
+        long answered = report.getHeartbeatTimestamps().getOrDefault(earlier, now);
+        long since = contestedMillis.merge(
+                Member.node(earlier.getId().toString()), now, (first, latest) -> answered > first ? latest : first);
+        return now - since > Library.LOST_MILLIS / 2;
     }
 }

@@ -14,9 +14,7 @@ import io.windlass.kernel.raft.ReplicaPlacement.Wanted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,10 +53,7 @@ final class Membership {
     private final Departure departure;
     private final LongSupplier applied;
     private final Runnable handOver;
-    private final LongSupplier millis;
-
-    /** By node, the time of the first JOIN since its present member was last heard. */
-    private final Map<String, Long> contestedMillis = new HashMap<>();
+    private final Laggards laggards;
 
     private boolean wasDeciding;
 
@@ -74,6 +69,7 @@ final class Membership {
             Library library,
             Leadership leadership,
             Departure departure,
+            Laggards laggards,
             LongSupplier applied,
             Runnable handOver) {
         this.self = self;
@@ -84,7 +80,7 @@ final class Membership {
         this.departure = departure;
         this.applied = applied;
         this.handOver = handOver;
-        this.millis = library::millis;
+        this.laggards = laggards;
     }
 
     /** Asks to join as long as this member has no vote, or may have been removed. */
@@ -192,7 +188,7 @@ final class Membership {
                 .filter(other -> !other.equals(member))
                 .findFirst();
         if (earlier.isPresent()) {
-            if (isGone(earlier.get(), report)) {
+            if (laggards.isGone(earlier.get(), report)) {
                 change(node, earlier.get(), MembershipChangeMode.REMOVE_MEMBER);
             }
         } else if (!members.getMembers().contains(member)) {
@@ -200,17 +196,6 @@ final class Membership {
         } else if (!votes(members, member) && has >= members.getLogIndex() && isNear(report, member)) {
             change(node, member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
         }
-    }
-
-    /**
-     * Whether a member has stayed silent while another one of its node kept asking. A single JOIN may be a late one of
-     * a disk that is gone, and a member that reads its own removal stops for good.
-     */
-    private boolean isGone(RaftEndpoint earlier, RaftNodeReport report) {
-        long now = millis.getAsLong();
-        long heard = report.getHeartbeatTimestamps().getOrDefault(earlier, now);
-        long since = contestedMillis.merge(node(earlier), now, (first, latest) -> heard > first ? latest : first);
-        return now - since > Library.LOST_MILLIS / 2;
     }
 
     private List<Object> standing(RaftNode node) {

@@ -74,17 +74,19 @@ final class RaftMember {
         this.confirmations =
                 new Confirmations(store.saved().member(), library.link(), library.tasks(), leadership, notices);
         this.departure = new Departure(library, store::saved, tail, onError);
+        this.laggards = new Laggards(library.world().clock());
         this.membership = new Membership(
                 store.saved().member(),
                 library,
                 leadership,
                 departure,
+                laggards,
                 this::appliedIndex,
                 () -> handOver(Optional.empty()));
         this.clocks = library.clocks(store.saved().member(), () -> handOver(Optional.empty()));
         this.handOver = new HandOver(library.tasks(), leadership, clocks::isWrong, library::millis, this::resume);
         this.digests = library.digests(store.saved().member());
-        this.laggards = new Laggards(library.world().clock());
+
         this.emptyAppends = new EmptyAppends(library.tasks());
         this.laterTerm = new LaterTerm(library.group());
         this.silentLeader = library.silentLeader(leadership, this::startAgain);
