@@ -2,7 +2,7 @@ package io.windlass.edge.request;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** What the scanner takes, Jackson reads alike; guided by coverage with {@code --long}. */
+/** The scanner agrees with Jackson on every object that it takes; guided by coverage with {@code --long}. */
 class ScannerFuzz {
 
     @FuzzTest(maxDuration = "60s")

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the scanner takes, Jackson reads alike. */
+/** The scanner agrees with Jackson on every object that it takes. */
 class ScannerTest {
     private static final List<Field<?>> FIELDS = Stream.of("a", "ab", "c")
             .<Field<?>>map(name -> Field.optional(name, FieldTypes.words(200), ""))

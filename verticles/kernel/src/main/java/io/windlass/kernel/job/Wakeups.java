@@ -134,7 +134,7 @@ public final class Wakeups {
         void wakeAt(long epochNanos) {
             if (epochNanos < deadlineNanos) {
                 long now = clock.epochNanos();
-                // What is due stays due when the clock is set back.
+                // A due task stays due when the clock is set back.
                 deadlineNanos = epochNanos <= now ? 0 : epochNanos;
                 plan(Math.max(0, deadlineNanos - now));
             }

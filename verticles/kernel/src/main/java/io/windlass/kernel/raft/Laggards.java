@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What this leader has heard of the other members lately. Used on the Raft loop.
+ * The positions and silences of the other members, as this leader knows them. Used on the Raft loop.
  */
 final class Laggards {
     /** The time for which a silent member is expected back: enough for a restart. */

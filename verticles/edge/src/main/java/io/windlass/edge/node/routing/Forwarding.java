@@ -50,7 +50,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
             PartitionVerticle partition,
             List<Command<S>> commands,
             Consumer<List<Reply>> onReplies) {
-        // What was submitted earlier stays ahead.
+        // The open batch leaves first, which keeps the order of commands.
         sendBatch(partition);
         send(feature, partition, commands, replies -> {
             int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
