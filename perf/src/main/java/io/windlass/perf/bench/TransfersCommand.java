@@ -129,6 +129,7 @@ final class TransfersCommand implements Callable<Integer> {
         }
         stretch.addCostTo(figures);
         figures.number("bytes_per_transfer", logged.bytesPerEvent() * crossing.eventsPerTransfer())
+                .number("allocated_bytes", logged.allocatedPerEvent() * crossing.eventsPerTransfer())
                 .text("durability", money.getString("durability"))
                 .text("jdk", Runtime.version().toString())
                 .number("partitions", money.getInteger("partitions"))

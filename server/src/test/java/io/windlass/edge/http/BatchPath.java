@@ -39,6 +39,7 @@ final class BatchPath<S> {
     private final BatchResults results;
     private final BatchContext around = new BatchContext(Caller.node(0), List.of(), Optional.empty());
     private int unusualCount;
+    private int packedCount;
 
     private BatchPath(Machine machine, Feature<S> feature) {
         this.machine = machine;
@@ -115,7 +116,7 @@ final class BatchPath<S> {
 
     /** The answer of the edge when the items are packed. */
     String packed(byte[] body) {
-        ItemPacker<S> packer = ItemPacker.of(tables, verb, item, around).orElseThrow();
+        ItemPacker<S> packer = ItemPacker.of(tables, verb, item, around, 1).orElseThrow();
         Optional<Malformed> why = reader.read(body, new Packed(packer));
         if (why.isPresent()) {
             // As the endpoint does, for the line and column of the error.
@@ -128,12 +129,21 @@ final class BatchPath<S> {
         int[] places = IntStream.range(0, commands.count())
                 .filter(i -> commands.partition(i, 1) == 0)
                 .toArray();
+        for (int place : places) {
+            packedCount +=
+                    PackedEvents.compare(commands, place, machine.partition().committed(feature)) ? 1 : 0;
+        }
         boolean[] done = {places.length == 0};
         if (!done[0]) {
             machine.partition().submit(feature, commands, places, () -> done[0] = true);
         }
         machine.runUntil(() -> done[0]);
         return HighestPositions.of(packer.outcomes()) + " " + results.json(packer);
+    }
+
+    /** The number of items so far that needed no record to be decided. */
+    int packedCount() {
+        return packedCount;
     }
 
     private final class Records implements BatchReader.Items {

@@ -57,6 +57,39 @@ class BatchPathsProperties {
         }
     }
 
+    @Test
+    void everyValidTransferIsDecidedPackedWhateverItsMembers() {
+        List<String> valid = List.of(
+                "",
+                "'metadata':{},",
+                "'metadata':{'z':'1','order':'A-7'},'description':'rent',",
+                "'metadata':{'date':'2026-01-02'},",
+                "'metadata':{'ü':'é'},",
+                "'description':'Müller',",
+                "'strategy':'tcc','wait':'decided',");
+        List<String> invalid = List.of(
+                "'metadata':{'a':1},",
+                "'metadata':{'a':'1','a':'2'},",
+                "'description':{'a':'b'},",
+                "'metadata':'a',",
+                "'metadata':{'a':'1'},'metadata':{'b':'2'},");
+        BatchPath<?> records = BatchPath.fresh();
+        BatchPath<?> packed = BatchPath.fresh();
+        // Each kind comes once at a version with a skip link.
+        int rounds = 65;
+        for (int round = 0; round < rounds; round++) {
+            for (String members :
+                    Stream.concat(valid.stream(), invalid.stream()).toList()) {
+                String item = "{" + members.replace('\'', '"')
+                        + DrawnBatches.usual("order/" + packed.committed()).substring(1);
+                byte[] body = ("{\"transfers\":[" + item + ",{}]}").getBytes(StandardCharsets.UTF_8);
+                assertEquals(records.byRecords(body), packed.packed(body), item);
+            }
+        }
+        assertEquals(records.digest(), packed.digest());
+        assertEquals(rounds * valid.size(), packed.packedCount());
+    }
+
     private static String described(String id, String text) {
         return "{\"description\":\"" + text + "\"," + DrawnBatches.usual(id).substring(1);
     }

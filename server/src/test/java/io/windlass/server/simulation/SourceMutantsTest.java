@@ -70,14 +70,14 @@ public class SourceMutantsTest {
             new Planted(
                     "the usual path does not look for the id",
                     new SourceMutant(
-                            WALLET + "ledger/Transfer.java", "&& !state.isUsed(source.name(), id.value())", ""),
+                            WALLET + "ledger/LocalTransfer.java", "&& !wallets.isUsed(source, idHigh, idLow)", ""),
                     "duplicate key"),
             new Planted(
                     "the usual path ignores a frozen destination",
                     new SourceMutant(
-                            WALLET + "ledger/Transfer.java",
-                            "&& refusal(source, destination, amount, currency).isEmpty();",
-                            "&& refusal(source, destination, amount, currency)"
+                            WALLET + "ledger/LocalTransfer.java",
+                            "&& Transfer.refusal(source, destination, amount, currency).isEmpty();",
+                            "&& Transfer.refusal(source, destination, amount, currency)"
                                     + ".filter(no -> no != WalletRejection"
                                     + ".DESTINATION_FROZEN).isEmpty();"),
                     "I10"),

@@ -10,21 +10,29 @@ import java.util.function.ToDoubleFunction;
  * @param stored the events in the logs
  * @param decided the events that leaders have committed
  * @param frames the frames of those
+ * @param allocated the bytes that the nodes have allocated on their heaps
  */
-public record Meters(double bytes, double stored, double decided, double frames) {
+public record Meters(double bytes, double stored, double decided, double frames, double allocated) {
     public static Meters of(Subject subject) {
         ToDoubleFunction<String> sum = subject.meters();
         return new Meters(
                 sum.applyAsDouble("windlass_log_bytes_total"),
                 sum.applyAsDouble("windlass_position"),
                 sum.applyAsDouble("windlass_events_total"),
-                sum.applyAsDouble("windlass_frame_commit_seconds_count"));
+                sum.applyAsDouble("windlass_frame_commit_seconds_count"),
+                // The counter rises only at a collection.
+                sum.applyAsDouble("jvm_gc_memory_allocated_bytes_total")
+                        + sum.applyAsDouble("jvm_memory_used_bytes{area=\"heap\",id=\"G1 Eden Space\"}"));
     }
 
     /** The difference from an earlier moment. */
     public Meters since(Meters before) {
         return new Meters(
-                bytes - before.bytes, stored - before.stored, decided - before.decided, frames - before.frames);
+                bytes - before.bytes,
+                stored - before.stored,
+                decided - before.decided,
+                frames - before.frames,
+                allocated - before.allocated);
     }
 
     public double bytesPerEvent() {
@@ -33,5 +41,9 @@ public record Meters(double bytes, double stored, double decided, double frames)
 
     public double eventsPerFrame() {
         return frames > 0 ? decided / frames : Double.NaN;
+    }
+
+    public double allocatedPerEvent() {
+        return decided > 0 ? allocated / decided : Double.NaN;
     }
 }

@@ -4,12 +4,16 @@ import io.windlass.base.wire.LittleEndian;
 import io.windlass.kernel.packed.ItemTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Scans the plainest JSON in place: white space, punctuation, and strings of printable ASCII without escapes. It judges
  * nothing; what it does not recognize is for {@link JsonReader}.
  */
 public final class JsonScanner {
+    private static final int MEMBERS_MAX = 16;
     private static final long ONES = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
 
@@ -55,18 +59,59 @@ public final class JsonScanner {
 
     /** Copies a plain string into {@code field} of the current item. After false, the position means nothing. */
     public boolean text(ItemTexts texts, int field) {
-        if (!takes('"')) {
-            return false;
-        }
-        for (int start = at; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
-            long stops = stops(LittleEndian.u64(bytes, at));
-            if (stops != 0) {
-                int end = at + Long.numberOfTrailingZeros(stops) / Byte.SIZE;
-                at = end + 1;
-                return bytes[end] == '"' && texts.set(field, bytes, start, end - start);
+        int start = string();
+        return start >= 0 && texts.set(field, bytes, start, at - 1 - start);
+    }
+
+    /** The same for a small object of plain strings, with different names. */
+    public boolean object(ItemTexts texts, int field) {
+        Map<String, String> members = new TreeMap<>();
+        for (char opener = '{'; members.size() < MEMBERS_MAX && takes(opener); opener = ',') {
+            Optional<String> name = shortString();
+            Optional<String> value = name.isPresent() && takes(':') ? shortString() : Optional.empty();
+            if (value.isEmpty() || members.put(name.get(), value.get()) != null) {
+                return false;
+            }
+            if (takes('}')) {
+                texts.setObject(new ItemTexts.Nested(field, members));
+                return true;
             }
         }
         return false;
+    }
+
+    /** Whether only white space is left. */
+    public boolean isAtEnd() {
+        return !sees('{') && at == bytes.length;
+    }
+
+    private Optional<String> shortString() {
+        int start = string();
+        return start < 0 || at - start > ItemTexts.CHARS_MAX
+                ? Optional.empty()
+                : Optional.of(new String(bytes, start, at - 1 - start, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Moves over a plain string, and returns the offset of its content; -1 if none comes next. */
+    private int string() {
+        if (!takes('"')) {
+            return -1;
+        }
+        int start = at;
+        long stops = stops(word());
+        while (stops == 0) {
+            at += Long.BYTES;
+            stops = stops(word());
+        }
+        at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
+        return at < bytes.length && bytes[at++] == '"' ? start : -1;
+    }
+
+    /** The next eight bytes, with zeros behind the end. */
+    private long word() {
+        return at + Long.BYTES <= bytes.length
+                ? LittleEndian.u64(bytes, at)
+                : LittleEndian.u64(Arrays.copyOfRange(bytes, at, at + Long.BYTES), 0);
     }
 
     /** Its lowest set bit lies in the first quote, backslash, control character or byte beyond ASCII of a word. */

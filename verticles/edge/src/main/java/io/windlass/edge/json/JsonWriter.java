@@ -22,7 +22,7 @@ import java.util.function.Function;
  * thread, one at a time.
  */
 public final class JsonWriter implements DocumentWriter {
-    private static final int USUAL_BYTES = 512;
+    private static final int USUAL_BYTES = 256;
 
     private static final JsonFactory JSON = new JsonFactoryBuilder()
             // Callers separate documents with line feeds themselves.

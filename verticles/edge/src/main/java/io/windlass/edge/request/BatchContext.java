@@ -22,4 +22,10 @@ public record BatchContext(Caller caller, List<String> path, Optional<Permission
                 item.isEmpty() ? Optional.empty() : item.get().refusal(request);
         return refusal.isEmpty() ? Read.good(request) : Read.bad(Malformed.FORBIDDEN, "", refusal.get());
     }
+
+    /** The context of a caller whose items need {@code permission}. */
+    public static BatchContext of(Caller caller, List<String> path, Permission permission) {
+        return new BatchContext(
+                caller, path, Optional.of(permission).filter(item -> !item.allowsAll(caller.principal())));
+    }
 }

@@ -71,7 +71,7 @@ final class BodyFields {
         }
     }
 
-    /** Scans an object into {@code texts}; false unless it has only plain strings, each for another field. */
+    /** Scans an object into {@code texts}; false unless it has only plain values, each for another field. */
     boolean scan(JsonScanner in, ItemTexts texts) {
         int guess = 0;
         for (char opener = '{'; in.takes(opener); opener = ',') {
@@ -82,7 +82,7 @@ final class BodyFields {
                     return false;
                 }
             }
-            if (texts.isSet(places[guess]) || !in.takes(':') || !in.text(texts, places[guess])) {
+            if (texts.isSet(places[guess]) || !in.takes(':') || !scanValue(in, texts, places[guess])) {
                 return false;
             }
             if (in.takes('}')) {
@@ -91,6 +91,13 @@ final class BodyFields {
             guess = next(guess);
         }
         return false;
+    }
+
+    private static boolean scanValue(JsonScanner in, ItemTexts texts, int field) {
+        if (texts.object().isPresent()) {
+            return texts.object().get().field() != field && in.text(texts, field);
+        }
+        return in.sees('{') ? in.object(texts, field) : in.text(texts, field);
     }
 
     private int next(int field) {

@@ -28,7 +28,7 @@ public final class ItemPacker<S> {
     private final Verb.Submit<S> submit;
     private final Packing<S> packing;
     private final ItemTexts texts;
-    private final ItemOutcomes outcomes = new ItemOutcomes();
+    private final ItemOutcomes outcomes;
 
     private final Map<Integer, BatchItem> unusual = new HashMap<>();
 
@@ -37,19 +37,22 @@ public final class ItemPacker<S> {
             BatchContext context,
             Verb.Submit<S> submit,
             Packing.Opener<S> opener,
-            Published published) {
+            Published published,
+            int items) {
         this.reader = reader;
         this.context = context;
         this.submit = submit;
-        this.texts = new ItemTexts(reader.fieldCount());
+        this.texts = new ItemTexts(reader.fieldCount(), items);
+        this.outcomes = new ItemOutcomes(items);
         this.packing = opener.open(new Edge(context.caller().tenant(), published), texts, outcomes);
     }
 
-    /** A packer for a batch, if its items can be packed now and need no check of their own. */
+    /** A packer for about {@code items} items, if they can be packed now. */
     public static <S> Optional<ItemPacker<S>> of(
-            Published published, Verb.Batch<S> batch, RequestReader reader, BatchContext context) {
-        return published.isOpen() && context.item().isEmpty()
-                ? batch.packing().map(opener -> new ItemPacker<>(reader, context, batch.submit(), opener, published))
+            Published published, Verb.Batch<S> batch, RequestReader reader, BatchContext context, int items) {
+        return published.isOpen()
+                ? batch.packing()
+                        .map(opener -> new ItemPacker<>(reader, context, batch.submit(), opener, published, items))
                 : Optional.empty();
     }
 
@@ -70,9 +73,7 @@ public final class ItemPacker<S> {
     public void add(JsonValues in) throws IOException {
         texts.begin();
         boolean isTexts = reader.body().read(in, texts);
-        if (isTexts && !in.hasTrouble() && packing.add()) {
-            outcomes.add();
-        } else {
+        if (!isTexts || in.hasTrouble() || !pack()) {
             addUnusual(isTexts ? reader.item(context, in, texts) : reader.itemOn(context, in, texts));
         }
     }
@@ -80,15 +81,52 @@ public final class ItemPacker<S> {
     /** Scans a plain and valid item that another one follows, and moves to that one. Adds nothing on false. */
     public boolean scan(JsonScanner in) {
         texts.begin();
-        if (reader.body().scan(in, texts) && in.takes(',') && in.sees('{') && packing.add()) {
-            outcomes.add();
-            return true;
-        }
-        texts.cancel();
-        return false;
+        return keepIf(reader.body().scan(in, texts) && in.takes(',') && in.sees('{') && pack());
     }
 
-    /** Adds a malformed item for an element that is not an object. */
+    /**
+     * The same for a body or a line that is one item.
+     *
+     * @param key the {@code Idempotency-Key}, which repeats or supplies the id
+     */
+    public boolean scanWhole(byte[] bytes, Optional<String> key) {
+        JsonScanner in = new JsonScanner(bytes);
+        texts.begin();
+        return keepIf(reader.body().scan(in, texts)
+                && in.isAtEnd()
+                && (key.isEmpty() || takesId(RequestReader.unquoted(key.get())))
+                && pack());
+    }
+
+    private boolean takesId(String id) {
+        int field = reader.idIndex();
+        return texts.isSet(field)
+                ? id.contentEquals(texts.view(field))
+                : texts.set(field, id.toCharArray(), 0, id.length());
+    }
+
+    private boolean pack() {
+        boolean isPacked =
+                (context.item().isEmpty() || context.allowed(current()) instanceof Read.Good) && packing.add();
+        if (isPacked) {
+            outcomes.add();
+        }
+        return isPacked;
+    }
+
+    private boolean keepIf(boolean isPacked) {
+        if (!isPacked) {
+            texts.cancel();
+        }
+        return isPacked;
+    }
+
+    /** The newest item, for a check of rights. */
+    Request current() {
+        return reader.unchecked(context, texts);
+    }
+
+    /** Adds an item of the general reader, or a malformed one. */
     public void add(BatchItem item) {
         texts.begin();
         addUnusual(item);

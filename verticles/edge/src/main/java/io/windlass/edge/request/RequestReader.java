@@ -162,6 +162,13 @@ public final class RequestReader {
         return item(context, in, Optional.empty(), raws);
     }
 
+    /** The strings of the current item, unconverted: enough to check the rights to the names among them. */
+    Request unchecked(BatchContext context, ItemTexts texts) {
+        Object[] raws = raws(context.path());
+        body.take(texts, raws);
+        return new ParsedRequest(context.caller().principal(), fields, raws, published, Optional.empty());
+    }
+
     /** Finishes parsing an object that is in {@code texts} only partly. */
     BatchItem itemOn(BatchContext context, JsonValues in, ItemTexts texts) throws IOException {
         Object[] raws = raws(context.path());
@@ -278,7 +285,7 @@ public final class RequestReader {
     }
 
     /** The header's draft standard writes a quoted string, most clients a bare one. */
-    private static String unquoted(String key) {
+    static String unquoted(String key) {
         int last = key.length() - 1;
         return last > 0 && key.charAt(0) == '"' && key.charAt(last) == '"' ? key.substring(1, last) : key;
     }

@@ -19,15 +19,16 @@ import org.junit.jupiter.api.Test;
 
 /** The scanner agrees with Jackson on every object that it takes. */
 class ScannerTest {
-    private static final List<Field<?>> FIELDS = Stream.of("a", "ab", "c")
+    private static final List<Field<?>> FIELDS = Stream.of("a", "ab", "c", "d")
             .<Field<?>>map(name -> Field.optional(name, FieldTypes.words(200), ""))
             .toList();
     private static final BodyFields BODY = BodyFields.ofBody(FIELDS);
 
     @Test
     void anObjectWithAnyByteChangedIsScannedAsItIsParsed() {
-        byte[] plain = "{\"ab\" : \"0123456789 abcdefgh\",\n\t\"c\":\"\",\"a\":\"!#[]~\"}        "
-                .getBytes(StandardCharsets.UTF_8);
+        byte[] plain =
+                "{\"ab\" : \"0123456789 abcdefgh\",\n\t\"c\":\"\",\"d\":{\"k\":\"v\" ,\"l\":\"\"},\"a\":\"!#[]~\"}"
+                        .getBytes(StandardCharsets.UTF_8);
         assertTrue(compare(plain));
 
         for (int at = 0; at < plain.length; at++) {
@@ -42,7 +43,7 @@ class ScannerTest {
 
     static boolean compare(byte[] bytes) {
         JsonScanner in = new JsonScanner(bytes);
-        ItemTexts texts = new ItemTexts(FIELDS.size());
+        ItemTexts texts = new ItemTexts(FIELDS.size(), 1);
         texts.begin();
         if (!BODY.scan(in, texts)) {
             return false;
@@ -53,6 +54,7 @@ class ScannerTest {
                 members.put(FIELDS.get(field).name(), texts.text(0, field));
             }
         }
+        texts.object().ifPresent(one -> members.put(FIELDS.get(one.field()).name(), one.members()));
         assertEquals(JsonReader.read(Arrays.copyOf(bytes, in.position())), Read.good(members));
         return true;
     }

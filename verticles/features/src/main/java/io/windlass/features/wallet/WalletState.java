@@ -92,6 +92,11 @@ public final class WalletState extends Wallets {
     }
 
     @Override
+    protected boolean hasBegunAny() {
+        return sagas.hasBegunAny() || groups.hasBegunAny() || holds.hasBegunAny();
+    }
+
+    @Override
     public WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment) {
         view(transfer.from().name(), debited());
         return RunTransfers.first(this, Voucher.of(transfer), transfer.to().name(), isTried, partition, moment);

@@ -24,8 +24,8 @@ public final class Hashes {
 
     /** The first 128 bits of SHA-256 of a tenant (4 bytes, big-endian) and a text in UTF-8. */
     public static Id128 ofTenantText(int tenant, String text) {
-        byte[] scope = ByteBuffer.allocate(4).putInt(tenant).array();
-        return sha256Of128(scope, text.getBytes(StandardCharsets.UTF_8));
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return new Sha256().tenant(tenant).of(bytes, 0, bytes.length);
     }
 
     /** CRC32C (RFC 3720, appendix B.4) of a range. */
@@ -59,7 +59,7 @@ public final class Hashes {
     }
 
     /** A copy of a fresh digest costs a fraction of looking its algorithm up. */
-    private static MessageDigest sha256() {
+    static MessageDigest sha256() {
         try {
             return (MessageDigest) SHA256.clone();
         } catch (CloneNotSupportedException e) {

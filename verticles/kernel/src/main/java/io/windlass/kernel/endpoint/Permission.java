@@ -61,10 +61,17 @@ public record Permission(AccessRules rules, Access access, int number, List<Fiel
 
     /** Whether {@code caller} may send every request, so that none has to be checked. */
     public boolean allowsAll(Principal caller) {
-        return caller.user().isEmpty()
-                && access.scopes().stream()
-                        .allMatch(scope -> caller.may(rules.system(), scope, "")
-                                && rules.others().values().stream().allMatch(other -> caller.may(other, scope, "")));
+        for (Scope scope : access.scopes()) {
+            if (!caller.may(rules.system(), scope, "")) {
+                return false;
+            }
+            for (String other : rules.others().values()) {
+                if (!caller.may(other, scope, "")) {
+                    return false;
+                }
+            }
+        }
+        return caller.user().isEmpty();
     }
 
     /** Whether the sender of {@code request} may read everything that it names. */

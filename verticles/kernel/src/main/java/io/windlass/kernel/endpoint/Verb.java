@@ -10,6 +10,7 @@ import io.windlass.kernel.query.Watcher;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -104,12 +105,18 @@ public sealed interface Verb<S> {
      * @param submit the item's verb
      * @param packing an optional fast path for typical items; it must produce the same commands as
      *     {@code submit}
+     * @param singles the numbers of the endpoints that treat a body which can be packed as {@code item} does
      */
-    record Batch<S>(String member, Endpoint<S> item, Submit<S> submit, Optional<Packing.Opener<S>> packing)
+    record Batch<S>(
+            String member,
+            Endpoint<S> item,
+            Submit<S> submit,
+            Optional<Packing.Opener<S>> packing,
+            Set<Integer> singles)
             implements Verb<S> {
         /** A batch whose items are all read one by one. */
         public Batch(String member, Endpoint<S> item, Submit<S> submit) {
-            this(member, item, submit, Optional.empty());
+            this(member, item, submit, Optional.empty(), Set.of());
         }
     }
 

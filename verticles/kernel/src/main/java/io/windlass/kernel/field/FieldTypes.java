@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** The kinds of field that every feature can use. */
@@ -16,12 +17,15 @@ public final class FieldTypes {
 
     /** A text that matches {@code pattern}; {@code code} is the error if it does not match. */
     public static FieldType<String> text(String pattern, int lengthMax, String code) {
-        Pattern compiled = Pattern.compile(pattern);
+        return text(pattern, Pattern.compile(pattern).asMatchPredicate(), lengthMax, code);
+    }
+
+    private static FieldType<String> text(String pattern, Predicate<String> matches, int lengthMax, String code) {
         return new Simple<>(
                 (name, raw) -> raw instanceof String text
                                 && text.length() <= lengthMax
                                 && isUnicode(text)
-                                && compiled.matcher(text).matches()
+                                && matches.test(text)
                         ? Read.good(text)
                         : Read.bad(code, name, name + " must match " + pattern),
                 textSchema(pattern, lengthMax));
@@ -63,7 +67,17 @@ public final class FieldTypes {
 
     /** A text of at most {@code lengthMax} characters, without control characters. */
     public static FieldType<String> words(int lengthMax) {
-        return text("^[^\\x00-\\x1f\\x7f]{0," + lengthMax + "}$", lengthMax, FieldType.INVALID_FIELD);
+        String pattern = "^[^\\x00-\\x1f\\x7f]{0," + lengthMax + "}$";
+        return text(pattern, FieldTypes::isPrintable, lengthMax, FieldType.INVALID_FIELD);
+    }
+
+    private static boolean isPrintable(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < ' ' || text.charAt(i) == 0x7f) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** An enumeration of {@code values}, each spelled as {@code word} returns it. */

@@ -10,13 +10,33 @@ import java.util.Optional;
  * the partition that decides it, and read only after all are complete.
  */
 public final class ItemOutcomes {
-    private static final int USUAL_ITEMS = 1_024;
-
-    private long[] sequences = new long[USUAL_ITEMS];
-    private int[] partitions = new int[USUAL_ITEMS];
-    private boolean[] replays = new boolean[USUAL_ITEMS];
-    private Answer[] answers = new Answer[USUAL_ITEMS];
+    private long[] sequences;
+    private int[] partitions;
+    private boolean[] replays;
+    private Answer[] answers;
     private int count;
+    private boolean keepsAnswers;
+
+    /** Prepares for about {@code items} items, at least one. */
+    public ItemOutcomes(int items) {
+        sequences = new long[items];
+        partitions = new int[items];
+        replays = new boolean[items];
+        answers = new Answer[items];
+    }
+
+    public int capacity() {
+        return sequences.length;
+    }
+
+    /** Asks for the whole answer of each success, which only a group of one partition gives. */
+    public void keepAnswers() {
+        keepsAnswers = true;
+    }
+
+    public boolean keepsAnswers() {
+        return keepsAnswers;
+    }
 
     /** Adds a slot for another item. */
     public void add() {

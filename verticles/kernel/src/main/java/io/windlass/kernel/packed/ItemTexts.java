@@ -1,9 +1,11 @@
 package io.windlass.kernel.packed;
 
-import io.windlass.base.wire.Hashes;
-import io.windlass.base.wire.LittleEndian;
+import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Stores the short ASCII fields of a batch's items contiguously in one array. Filled item by item
@@ -20,20 +22,24 @@ public final class ItemTexts {
     private static final int LENGTH_BITS = 8;
     private static final int LENGTH_MASK = (1 << LENGTH_BITS) - 1;
     private static final int START_MAX = 1 << (32 - LENGTH_BITS - 1);
-    private static final int USUAL_BYTES = 1 << 16;
-    private static final int USUAL_ITEMS = 512;
+    private static final int USUAL_ITEM_BYTES = 80;
 
     private final int fields;
     private final View[] views;
-    private byte[] bytes = new byte[USUAL_BYTES];
+    private Optional<Nested> object = Optional.empty();
+    private byte[] bytes;
     private int[] places;
     private int length;
     private int count;
 
-    /** Creates an empty store for items with {@code fields} fields each. */
-    public ItemTexts(int fields) {
+    /** A field whose value is an object of strings. */
+    public record Nested(int field, Map<String, String> members) {}
+
+    /** Creates an empty store for about {@code items} items, at least one, with {@code fields} fields each. */
+    public ItemTexts(int fields, int items) {
         this.fields = fields;
-        this.places = new int[USUAL_ITEMS * fields];
+        this.bytes = new byte[items * USUAL_ITEM_BYTES];
+        this.places = new int[items * fields];
         this.views = new View[fields];
         Arrays.setAll(views, field -> new View());
     }
@@ -45,6 +51,7 @@ public final class ItemTexts {
 
     /** Begins the next item. */
     public void begin() {
+        object = Optional.empty();
         count++;
         if (count * fields > places.length) {
             places = Arrays.copyOf(places, places.length * 2);
@@ -87,7 +94,7 @@ public final class ItemTexts {
             return false;
         }
         if (length + charCount > bytes.length) {
-            bytes = Arrays.copyOf(bytes, bytes.length * 2);
+            bytes = Arrays.copyOf(bytes, bytes.length * 2 + charCount);
         }
         return true;
     }
@@ -117,33 +124,19 @@ public final class ItemTexts {
         return views[field].of(bytes, place >>> LENGTH_BITS, Math.max(0, lengthAt(place)));
     }
 
-    /** A hash of a field of the current item; not to be stored. */
-    public int hash(int field) {
-        int place = places[(count - 1) * fields + field];
-        int at = place >>> LENGTH_BITS;
-        int end = at + lengthAt(place);
-        long hash = 0;
-        for (; at + Long.BYTES <= end; at += Long.BYTES) {
-            hash = Hashes.mix(hash ^ LittleEndian.u64(bytes, at));
-        }
-        for (; at < end; at++) {
-            hash = (hash << Byte.SIZE) ^ bytes[at];
-        }
-        return (int) (Hashes.mix(hash) >>> Integer.SIZE);
+    /** The one object that the current item may have. It does not count as {@linkplain #isSet set}. */
+    public Optional<Nested> object() {
+        return object;
     }
 
-    /** Whether a field of the current item equals {@code text}. */
-    public boolean is(int field, byte[] text) {
-        int place = places[(count - 1) * fields + field];
-        int at = place >>> LENGTH_BITS;
-        return lengthAt(place) == text.length && Arrays.equals(bytes, at, at + text.length, text, 0, text.length);
+    public void setObject(Nested nested) {
+        object = Optional.of(nested);
     }
 
-    /** Copies a field of the current item; the field must be set. */
-    public byte[] copy(int field) {
+    /** Ends a hash with a field of the current item; the field must be set. */
+    public Id128 hash(int field, Sha256 sha256) {
         int place = places[(count - 1) * fields + field];
-        int at = place >>> LENGTH_BITS;
-        return Arrays.copyOfRange(bytes, at, at + lengthAt(place));
+        return sha256.of(bytes, place >>> LENGTH_BITS, lengthAt(place));
     }
 
     /** A field of an item, empty if it is not set. */

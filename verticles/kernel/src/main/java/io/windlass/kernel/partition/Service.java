@@ -33,14 +33,9 @@ public interface Service extends Published {
     <S> void callAll(
             Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies);
 
-    /**
-     * Like {@link #callAll}. Returns false if the commands wait for other steps first, so that
-     * those of a later call could overtake them.
-     */
-    default <S> boolean callAllAtOnce(
-            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
-        callAll(feature, verb, requests, onReplies);
-        return true;
+    /** Whether one partition has all of a feature's rows, so that no command waits for another partition. */
+    default boolean hasOnePartition(Feature<?> feature) {
+        return false;
     }
 
     /**

@@ -79,8 +79,13 @@ public record CommandId(Id128 value, String text) {
 
     /** Whether it is a UUID of version 7 whose time lies more than a day ahead. */
     public boolean isInFuture(long nowNanos) {
-        boolean timed = isUuid() && (value.high() >>> 12 & 0xF) == 7 && value.low() >>> 62 == 2;
-        return timed && value.high() >>> 16 > nowNanos / NANOS_PER_MILLI + MILLIS_AHEAD_MAX;
+        return isUuid() && isInFuture(value.high(), value.low(), nowNanos);
+    }
+
+    /** The same for the two halves of a UUID. */
+    public static boolean isInFuture(long high, long low, long nowNanos) {
+        boolean timed = (high >>> 12 & 0xF) == 7 && low >>> 62 == 2;
+        return timed && high >>> 16 > nowNanos / NANOS_PER_MILLI + MILLIS_AHEAD_MAX;
     }
 
     /** Writes the original text, unless the id is a UUID. */

@@ -12,11 +12,27 @@ import io.windlass.kernel.table.RowType;
  * @param bodyHash hash of the first command without the id
  */
 public record DecidedId(Id128 scope, Id128 id, long sequence, long bodyHash) {
+    public static final int WORDS = 6;
+
     private static final int SEQUENCE = 4;
 
     /** Declares a table of ids. Ids are kept forever, so the oldest are evicted to the archive. */
     public static RowType<DecidedId> rows(String name) {
         return new Layout(name);
+    }
+
+    /** Encodes the scope and the id of the row that begins at {@code at}. */
+    public static void writeKey(long scopeHigh, long scopeLow, long idHigh, long idLow, long[] words, int at) {
+        words[at] = scopeHigh;
+        words[at + 1] = scopeLow;
+        words[at + 2] = idHigh;
+        words[at + 3] = idLow;
+    }
+
+    /** Encodes the rest of that row. */
+    public static void writeOutcome(long sequence, long bodyHash, long[] words, int at) {
+        words[at + SEQUENCE] = sequence;
+        words[at + 5] = bodyHash;
     }
 
     private record Layout(String name) implements RowType<DecidedId> {
@@ -32,7 +48,7 @@ public record DecidedId(Id128 scope, Id128 id, long sequence, long bodyHash) {
 
         @Override
         public int words() {
-            return 6;
+            return WORDS;
         }
 
         @Override
@@ -47,12 +63,8 @@ public record DecidedId(Id128 scope, Id128 id, long sequence, long bodyHash) {
 
         @Override
         public void write(DecidedId row, long[] words, int at) {
-            words[at] = row.scope.high();
-            words[at + 1] = row.scope.low();
-            words[at + 2] = row.id.high();
-            words[at + 3] = row.id.low();
-            words[at + SEQUENCE] = row.sequence;
-            words[at + 5] = row.bodyHash;
+            writeKey(row.scope.high(), row.scope.low(), row.id.high(), row.id.low(), words, at);
+            writeOutcome(row.sequence, row.bodyHash, words, at);
         }
 
         @Override

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 final class AgeingRows<R> implements Rows<R> {
+    private final AppendedTable<R> table;
     private final RowType<R> type;
     private final Rows<R> inMemory;
     private final Named named = new Named();
@@ -26,8 +27,9 @@ final class AgeingRows<R> implements Rows<R> {
     private final Set<Key> missed = new LinkedHashSet<>();
     private Filters filters = Filters.NONE;
 
-    AgeingRows(RowType<R> type, Rows<R> inMemory) {
-        this.type = type;
+    AgeingRows(AppendedTable<R> table, Rows<R> inMemory) {
+        this.table = table;
+        this.type = table.type();
         this.inMemory = inMemory;
     }
 
@@ -57,6 +59,14 @@ final class AgeingRows<R> implements Rows<R> {
     }
 
     @Override
+    public boolean contains(long first, long second, long third, long fourth) {
+        return inMemory.contains(first, second, third, fourth)
+                || (!filters.isEmpty()
+                        && !named.skipIfInNoFile(first, second, third, fourth)
+                        && findArchived(new Key(first, second, third, fourth)).isPresent());
+    }
+
+    @Override
     public long word(Key key, int index, long otherwise) {
         return inMemory.contains(key)
                 ? inMemory.word(key, index, otherwise)
@@ -70,10 +80,16 @@ final class AgeingRows<R> implements Rows<R> {
 
     @Override
     public long need(Key key) {
+        return need(key.first(), key.second(), key.third(), key.fourth());
+    }
+
+    @Override
+    public long need(long first, long second, long third, long fourth) {
+        long hash = Key.hash64(first, second, third, fourth);
         if (!filters.isEmpty()) {
-            named.add(hash(key), key.time(type.timeWord()), key);
+            named.add(hash, type.timeWord(), first, second, third, fourth);
         }
-        return inMemory.touch(key);
+        return table.touchHash((int) (hash >>> Integer.SIZE));
     }
 
     @Override
@@ -94,6 +110,11 @@ final class AgeingRows<R> implements Rows<R> {
     @Override
     public void add(R row) {
         inMemory.add(row);
+    }
+
+    @Override
+    public void append(long[] row) {
+        inMemory.append(row);
     }
 
     @Override

@@ -63,8 +63,8 @@ final class AgeingTable<R> implements Table<R> {
         Invariant.hold(type.isAppendOnly(), "an ageing table must be append-only");
         this.type = type;
         this.rows = new AppendedTable<>(type, flags);
-        this.committed = new AgeingRows<>(type, rows.committed());
-        this.decided = new AgeingRows<>(type, rows.decided());
+        this.committed = new AgeingRows<>(rows, rows.committed());
+        this.decided = new AgeingRows<>(rows, rows.decided());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import java.nio.LongBuffer;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -30,8 +31,8 @@ final class AppendedTable<R> implements Table<R> {
     private long digest;
     private long openDigest;
 
-    /** The scratch row that is used after {@link #keepNone}. */
-    private Optional<long[]> scratch = Optional.empty();
+    private final long[] scratch;
+    private boolean keepsNone;
 
     /** The end of a frame's rows, and the sum of their hashes. */
     private record Sealed(long end, long digest) {}
@@ -39,6 +40,7 @@ final class AppendedTable<R> implements Table<R> {
     AppendedTable(RowType<R> type, ChangeFlags flags) {
         this.flags = flags;
         this.type = type;
+        this.scratch = new long[type.words()];
         this.chunks = new Chunks(type.words());
         this.index = new HashedIndex(chunks, type.keyWords());
         this.rowDigest = new RowDigest(type);
@@ -133,7 +135,7 @@ final class AppendedTable<R> implements Table<R> {
 
     /** See {@link Ageing#keepNone}. */
     void keepNone() {
-        scratch = Optional.of(new long[type.words()]);
+        keepsNone = true;
     }
 
     /** The number of evicted rows. */
@@ -146,8 +148,8 @@ final class AppendedTable<R> implements Table<R> {
         chunks.leave(rows);
     }
 
-    private long touchHash(int hash) {
-        return wanted.add(hash) ? wanted.touch(index::near) : 0;
+    long touchHash(int hash) {
+        return !keepsNone && wanted.add(hash) ? wanted.touch(index::near) : 0;
     }
 
     @Override
@@ -155,16 +157,15 @@ final class AppendedTable<R> implements Table<R> {
         return chunks.memoryBytes() + index.memoryBytes();
     }
 
-    private long append(R row) {
-        if (scratch.isPresent()) {
-            type.write(row, scratch.get(), 0);
+    private long store(long[] row) {
+        if (keepsNone) {
             chunks.pass();
-            return rowDigest.of(scratch.get(), 0);
+            return rowDigest.of(row, 0);
         }
         int number = chunks.append();
         long[] chunk = chunks.writable(number);
         int at = chunks.offset(number);
-        type.write(row, chunk, at);
+        System.arraycopy(row, 0, chunk, at, scratch.length);
         int before = index.findOrAdd(chunk[at], key(chunk, at, 1), key(chunk, at, 2), key(chunk, at, 3), number);
         Invariant.hold(before < 0, "duplicate key in an append-only table");
         return rowDigest.of(chunk, at);
@@ -194,6 +195,11 @@ final class AppendedTable<R> implements Table<R> {
         }
 
         @Override
+        public boolean contains(long first, long second, long third, long fourth) {
+            return rowOf(first, second, third, fourth) >= 0;
+        }
+
+        @Override
         public long word(Key key, int index, long otherwise) {
             int row = rowOf(key);
             return row < 0 ? otherwise : chunks.chunk(row)[chunks.offset(row) + index];
@@ -206,13 +212,20 @@ final class AppendedTable<R> implements Table<R> {
 
         @Override
         public void add(R row) {
+            Arrays.fill(scratch, 0);
+            type.write(row, scratch, 0);
+            append(scratch);
+        }
+
+        @Override
+        public void append(long[] row) {
             if (isDecided) {
                 flags.decided();
-                openDigest += append(row);
+                openDigest += store(row);
                 return;
             }
             Invariant.hold(committedCount == chunks.count(), "a row commits below decided ones");
-            digest += append(row);
+            digest += store(row);
             committedCount++;
             flags.committed();
         }
@@ -232,7 +245,7 @@ final class AppendedTable<R> implements Table<R> {
 
         @Override
         public long touch(Key key) {
-            return scratch.isPresent() ? 0 : touchHash(key.hashCode());
+            return touchHash(key.hashCode());
         }
 
         @Override
@@ -255,7 +268,11 @@ final class AppendedTable<R> implements Table<R> {
         }
 
         private int rowOf(Key key) {
-            int row = index.find(key.first(), key.second(), key.third(), key.fourth());
+            return rowOf(key.first(), key.second(), key.third(), key.fourth());
+        }
+
+        private int rowOf(long first, long second, long third, long fourth) {
+            int row = index.find(first, second, third, fourth);
             return isDecided || row < 0 || chunks.isBefore(row, committedCount) ? row : -1;
         }
     }

@@ -24,7 +24,7 @@ final class Named {
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
-    void add(long hash, long time, Key key) {
+    void add(long hash, int timeWord, long first, long second, long third, long fourth) {
         if (count == hashes.length) {
             hashes = Arrays.copyOf(hashes, count * 2);
             times = Arrays.copyOf(times, count * 2);
@@ -32,12 +32,13 @@ final class Named {
             mayBeInFile = Arrays.copyOf(mayBeInFile, count * 2);
         }
         hashes[count] = hash;
-        times[count] = time;
+
         int at = count * KEY_WORDS;
-        keys[at] = key.first();
-        keys[at + 1] = key.second();
-        keys[at + 2] = key.third();
-        keys[at + 3] = key.fourth();
+        keys[at] = first;
+        keys[at + 1] = second;
+        keys[at + 2] = third;
+        keys[at + 3] = fourth;
+        times[count] = Key.timeAt(keys, at, timeWord);
         mayBeInFile[count] = false;
         count++;
     }
@@ -92,7 +93,7 @@ final class Named {
      * constant time.
      */
     int find(Key key) {
-        if (next < settled && is(next, key)) {
+        if (next < settled && is(next, key.first(), key.second(), key.third(), key.fourth())) {
             return next++;
         }
         long hash = Key.hash64(key.first(), key.second(), key.third(), key.fourth());
@@ -106,12 +107,16 @@ final class Named {
         return -1;
     }
 
-    private boolean is(int number, Key key) {
+    /** Moves over the key that is expected next, if it is this one and no filter has it. */
+    boolean skipIfInNoFile(long first, long second, long third, long fourth) {
+        boolean isSkipped = next < settled && !mayBeInFile[next] && is(next, first, second, third, fourth);
+        next += isSkipped ? 1 : 0;
+        return isSkipped;
+    }
+
+    private boolean is(int number, long first, long second, long third, long fourth) {
         int at = number * KEY_WORDS;
-        return keys[at] == key.first()
-                && keys[at + 1] == key.second()
-                && keys[at + 2] == key.third()
-                && keys[at + 3] == key.fourth();
+        return keys[at] == first && keys[at + 1] == second && keys[at + 2] == third && keys[at + 3] == fourth;
     }
 
     void clear() {

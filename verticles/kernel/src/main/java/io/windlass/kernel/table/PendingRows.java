@@ -158,11 +158,11 @@ final class PendingRows {
                 index.remove(frame.words(), frame.offset(row), oldest << ROW_BITS | row + 1);
             }
         }
-        // Reuse the buffer for the next frame if that has none.
+        // Reuse the buffer for one of the next two frames.
         frame.clear();
         frames[oldest] = null;
         oldest = after(oldest);
-        int next = after(open);
+        int next = frames[after(open)] == null ? after(open) : after(after(open));
         if (frames[next] == null) {
             frames[next] = frame;
         }

@@ -28,6 +28,11 @@ public interface Rows<R> {
         return find(key).isPresent();
     }
 
+    /** The same for the words of a key; an ageing table needs no object for them. */
+    default boolean contains(long first, long second, long third, long fourth) {
+        return contains(new Key(first, second, third, fourth));
+    }
+
     /**
      * Reads one word of the row with the one-word {@code key}, which must exist. Cheaper than
      * decoding the row.
@@ -52,6 +57,11 @@ public interface Rows<R> {
     /** Inserts a row whose key is known to be absent. Called by events only. */
     default void add(R row) {
         put(row);
+    }
+
+    /** The same for an encoded row of an append-only table. */
+    default void append(long[] row) {
+        throw new Invariant("only append-only tables take encoded rows");
     }
 
     /** Changes the row with the one-word {@code key}, which must exist. Called by events only. */
@@ -107,6 +117,11 @@ public interface Rows<R> {
      */
     default long need(Key key) {
         return touch(key);
+    }
+
+    /** The same for the words of a key. */
+    default long need(long first, long second, long third, long fourth) {
+        return need(new Key(first, second, third, fourth));
     }
 
     /** Prefetches the row with the one-word {@code key}. The result has no meaning. */

@@ -26,6 +26,8 @@ import java.util.function.Consumer;
 record BatchEndpoint<S>(
         Feature<S> feature, Verb.Batch<S> verb, BatchReader reader, BatchResults results, Service service) {
 
+    private static final int USUAL_ITEM_BYTES = 128;
+
     static <S> BatchEndpoint<S> of(Feature<S> feature, Endpoint<S> endpoint, Verb.Batch<S> verb, Service service) {
         Invariant.hold(
                 endpoint.access() instanceof Endpoint.Scope
@@ -46,21 +48,30 @@ record BatchEndpoint<S>(
 
     /** Reads a body that is one JSON object. */
     Read<ReadBatch> read(BatchContext context, byte[] bytes) {
-        Optional<ItemPacker<S>> packer = ItemPacker.of(service, verb, reader.item(), context);
+        ReadBatch batch = open(
+                context,
+                Math.min(bytes.length / USUAL_ITEM_BYTES + 1, reader.limits().itemsMax()));
+        Read<ReadBatch> read = read(bytes, batch);
         // A syntax error may name a line and column, which only a parse of the whole body knows.
-        return packer.map(items -> read(bytes, new PackedBatch<>(this, items)))
-                .filter(Read.Good.class::isInstance)
-                .orElseGet(() -> read(bytes, new RecordBatch(this, context)));
+        return read instanceof Read.Bad && batch instanceof PackedBatch
+                ? read(bytes, new RecordBatch(this, context))
+                : read;
     }
 
-    private <B extends ReadBatch & BatchReader.Items> Read<ReadBatch> read(byte[] bytes, B batch) {
+    /** An empty batch for about {@code items} items. */
+    ReadBatch open(BatchContext context, int items) {
+        return ItemPacker.of(service, verb, reader.item(), context, items)
+                .<ReadBatch>map(packer -> new PackedBatch<>(this, packer))
+                .orElseGet(() -> new RecordBatch(this, context));
+    }
+
+    private Read<ReadBatch> read(byte[] bytes, ReadBatch batch) {
         Optional<Malformed> why = reader.read(bytes, batch);
         return why.isPresent() ? new Read.Bad<>(why.get()) : Read.good(batch);
     }
 
-    /** Returns false if the items of a later call could overtake these. */
-    boolean call(List<BatchItem> items, Consumer<List<Reply>> onReplies) {
+    void call(List<BatchItem> items, Consumer<List<Reply>> onReplies) {
         List<Read<Request>> reads = items.stream().map(BatchItem::read).toList();
-        return service.callAllAtOnce(feature, verb.submit(), reads, onReplies);
+        service.callAll(feature, verb.submit(), reads, onReplies);
     }
 }

@@ -68,8 +68,17 @@ public final class BatchResults {
 
     /** Renders the results of packed commands as one JSON object. */
     public Buffer json(ItemPacker<?> items) {
-        Buffer bytes = Buffer.buffer(USUAL_BYTES * (items.count() + 1)).appendString("{\"results\":[");
-        SuccessTemplate successes = new SuccessTemplate(idName.getValue(), bytes);
+        return joined(items, "{\"results\":[", ',', "]}");
+    }
+
+    /** The same as NDJSON, for at least one item. */
+    Buffer lines(ItemPacker<?> items) {
+        return joined(items, "", '\n', "\n");
+    }
+
+    private Buffer joined(ItemPacker<?> items, String prefix, char separator, String suffix) {
+        Buffer bytes = Buffer.buffer(USUAL_BYTES * (items.count() + 1)).appendString(prefix);
+        SuccessTemplate successes = new SuccessTemplate(idName.getValue(), separator, bytes);
         return write(bytes, out -> {
             for (int i = 0; i < items.count(); i++) {
                 if (!successes.write(items, i)) {
@@ -78,7 +87,7 @@ public final class BatchResults {
                 }
             }
             successes.flush();
-            out.writeRaw("]}");
+            out.writeRaw(suffix);
         });
     }
 

@@ -65,11 +65,7 @@ public record HttpBatchHandler<S>(
             exchange.refuse(Optional.of(Problem.OVERLOADED));
             return;
         }
-        BatchContext context = new BatchContext(
-                entry.caller(),
-                path,
-                Optional.of(permission)
-                        .filter(item -> !item.allowsAll(entry.caller().principal())));
+        BatchContext context = BatchContext.of(entry.caller(), path, permission);
         if (!MediaTypes.isLines(request)) {
             exchange.begin(context);
             return;

@@ -10,22 +10,18 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.BatchContext;
-import io.windlass.edge.request.BatchItem;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.partition.Reply;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * Handles one NDJSON batch, streaming results while lines are still arriving.
  *
  * <pre>
- *   chunk -> lines -> items, submitted together -> waiting, in order -> results, written in order
+ *   chunk -> lines -> batches, submitted one after another so that none overtakes -> results
  *     ^ paused while too many lines wait, or the client does not read
  * </pre>
  *
@@ -34,7 +30,8 @@ import java.util.Optional;
  * next request, never this stream. Used on the connection's event loop.
  */
 final class LineExchange implements LineSplitter.Receiver {
-    private static final int LINES_PER_CALL = 1_024;
+    private static final int LINES_PER_CALL = 4_096;
+    private static final int USUAL_LINES = 64;
     private static final int WRITE_QUEUE_BYTES = 1 << 20;
 
     /**
@@ -50,13 +47,8 @@ final class LineExchange implements LineSplitter.Receiver {
     private final BatchContext context;
     private final long startNanos;
     private final LineSplitter lines;
-    private final ArrayDeque<Part> open = new ArrayDeque<>();
-
-    /** The parts that wait for the results of one that they could overtake. */
-    private final ArrayDeque<Part> unsent = new ArrayDeque<>();
-
-    private Optional<Part> delayed = Optional.empty();
-    private List<BatchItem> gathered = new ArrayList<>();
+    private final ArrayDeque<ReadBatch> unsent = new ArrayDeque<>();
+    private boolean isCalling;
     private int paidLines = 1; // admission has charged for the first line
     private int lineCount;
     private int linesInFlight;
@@ -64,16 +56,6 @@ final class LineExchange implements LineSplitter.Receiver {
     private boolean isPaused;
     private boolean isDraining;
     private boolean hasEnded;
-
-    /** Lines submitted in one call. */
-    private static final class Part {
-        private final List<BatchItem> items;
-        private Optional<List<Reply>> replies = Optional.empty();
-
-        Part(List<BatchItem> items) {
-            this.items = items;
-        }
-    }
 
     LineExchange(HttpBatchHandler<?> handler, HttpServerRequest request, BatchContext context, long startNanos) {
         this.batch = handler.batch();
@@ -112,14 +94,17 @@ final class LineExchange implements LineSplitter.Receiver {
     @Override
     public void line(byte[] bytes) {
         if (admitLine()) {
-            gather(batch.reader().line(context, bytes));
+            ReadBatch next = forNextLine();
+            if (!next.scanLine(bytes)) {
+                next.add(batch.reader().line(context, bytes));
+            }
         }
     }
 
     @Override
     public void longLine() {
         if (admitLine()) {
-            gather(batch.reader().longLine());
+            forNextLine().add(batch.reader().longLine());
         }
     }
 
@@ -131,8 +116,7 @@ final class LineExchange implements LineSplitter.Receiver {
                 request.connection().close();
             } else {
                 lines.feed(bytes);
-                callGathered();
-                applyBackPressure();
+                advance();
             }
         } catch (RuntimeException | Error bug) {
             fail(bug);
@@ -144,9 +128,8 @@ final class LineExchange implements LineSplitter.Receiver {
         try {
             if (!isDraining) {
                 lines.end();
-                callGathered();
             }
-            write();
+            advance();
         } catch (RuntimeException | Error bug) {
             fail(bug);
         }
@@ -162,61 +145,45 @@ final class LineExchange implements LineSplitter.Receiver {
         lineCount++;
         if (lineCount > batch.reader().limits().linesMax()) {
             isDraining = true;
-            gather(batch.reader().lineTooMany());
+            forNextLine().add(batch.reader().lineTooMany());
             return false;
         }
         return true;
     }
 
-    private void gather(BatchItem item) {
-        gathered.add(item);
-        if (gathered.size() == LINES_PER_CALL) {
-            callGathered();
+    /** Counts a line as in flight, and returns the batch that takes it. */
+    private ReadBatch forNextLine() {
+        if (unsent.isEmpty() || unsent.getLast().count() == LINES_PER_CALL) {
+            unsent.add(batch.open(context, USUAL_LINES));
+        }
+        linesInFlight++;
+        return unsent.getLast();
+    }
+
+    /** Submits the next batch, or ends the response after the last one. */
+    private void advance() {
+        if (!isCalling && !unsent.isEmpty()) {
+            ReadBatch next = unsent.remove();
+            context.caller().quota().owe(next.count() - paidLines);
+            paidLines = 0;
+            isCalling = true;
+            next.call(() -> write(next));
+        }
+        if (linesInFlight == 0 && (hasEnded || isDraining)) {
+            end();
+        } else {
+            applyBackPressure();
         }
     }
 
-    private void callGathered() {
-        if (gathered.isEmpty()) {
-            return;
-        }
-        Part part = new Part(gathered);
-        gathered = new ArrayList<>();
-        open.add(part);
-        linesInFlight += part.items.size();
-        context.caller().quota().owe(part.items.size() - paidLines);
-        paidLines = 0;
-        unsent.add(part);
-        send();
-    }
-
-    private void send() {
-        while (!unsent.isEmpty()
-                && delayed.filter(part -> part.replies.isEmpty()).isEmpty()) {
-            Part part = unsent.remove();
-            boolean isSent = batch.call(part.items, replies -> {
-                part.replies = Optional.of(replies);
-                send();
-                write();
-            });
-            delayed = isSent ? Optional.empty() : Optional.of(part);
-        }
-    }
-
-    /** Writes the available results in line order. */
-    private void write() {
+    private void write(ReadBatch done) {
         try {
-            while (!open.isEmpty() && open.peek().replies.isPresent()) {
-                Part part = open.remove();
-                linesInFlight -= part.items.size();
-                if (!response.closed()) {
-                    response.write(batch.results().lines(part.items, part.replies.get()));
-                }
+            isCalling = false;
+            linesInFlight -= done.count();
+            if (!response.closed()) {
+                response.write(done.lines());
             }
-            if (open.isEmpty() && (hasEnded || isDraining)) {
-                end();
-            } else {
-                applyBackPressure();
-            }
+            advance();
         } catch (RuntimeException | Error bug) {
             fail(bug);
         }

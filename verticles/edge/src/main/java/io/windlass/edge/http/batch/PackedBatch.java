@@ -6,9 +6,10 @@ import io.windlass.edge.json.JsonValues;
 import io.windlass.edge.request.BatchItem;
 import io.windlass.edge.request.ItemPacker;
 import java.io.IOException;
+import java.util.Optional;
 
 /** A batch whose items are packed commands. */
-record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items) implements ReadBatch, BatchReader.Items {
+record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items) implements ReadBatch {
     @Override
     public void add(JsonValues in) throws IOException {
         items.add(in);
@@ -42,5 +43,15 @@ record PackedBatch<S>(BatchEndpoint<S> endpoint, ItemPacker<S> items) implements
     @Override
     public Buffer results() {
         return endpoint.results().json(items);
+    }
+
+    @Override
+    public boolean scanLine(byte[] line) {
+        return items.scanWhole(line, Optional.empty());
+    }
+
+    @Override
+    public Buffer lines() {
+        return endpoint.results().lines(items);
     }
 }

@@ -2,10 +2,13 @@ package io.windlass.edge.http.batch;
 
 import io.vertx.core.buffer.Buffer;
 
-/** A parsed batch that was sent as one JSON object. */
-interface ReadBatch {
-    /** The number of items. */
-    int count();
+/** A parsed batch: one JSON object, or consecutive lines of NDJSON. */
+interface ReadBatch extends BatchReader.Items {
+
+    /** Adds a plain and valid line; false for any other. */
+    default boolean scanLine(byte[] line) {
+        return false;
+    }
 
     /**
      * Submits its commands.
@@ -19,4 +22,7 @@ interface ReadBatch {
 
     /** One JSON object with all results. */
     Buffer results();
+
+    /** All results as NDJSON. */
+    Buffer lines();
 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A batch that holds each item as a separate request object. */
-final class RecordBatch implements ReadBatch, BatchReader.Items {
+final class RecordBatch implements ReadBatch {
     private static final int USUAL_ITEMS = 1_024;
 
     private final BatchEndpoint<?> endpoint;
@@ -54,5 +54,10 @@ final class RecordBatch implements ReadBatch, BatchReader.Items {
     @Override
     public Buffer results() {
         return endpoint.results().json(items, replies);
+    }
+
+    @Override
+    public Buffer lines() {
+        return endpoint.results().lines(items, replies);
     }
 }

@@ -13,23 +13,25 @@ final class SuccessTemplate {
     private static final int PIECE_BYTES = 8 << 10;
 
     private final byte[] start;
+    private final char separator;
     private final Buffer target;
     private final Sink piece = new Sink(PIECE_BYTES);
     private final ItemTexts.Taker<RuntimeException> id = (array, from, length) -> piece.raw(array, from, from + length);
     private final byte[] digits = new byte[20];
 
-    SuccessTemplate(String idName, Buffer target) {
+    SuccessTemplate(String idName, char separator, Buffer target) {
+        this.separator = separator;
         this.start = ascii("{\"" + idName + "\":\"");
         this.target = target;
     }
 
     /**
-     * Writes the next element of a list. For an item with another outcome it only flushes the comma, and returns false.
+     * Writes the next element of a list. For an item with another outcome it flushes the separator and returns false.
      */
     boolean write(ItemPacker<?> items, int index) {
         ItemOutcomes outcomes = items.outcomes();
         if (index > 0) {
-            piece.u8(',');
+            piece.u8(separator);
         }
         boolean fits = outcomes.answer(index).isEmpty()
                 && outcomes.partition(index) != 0

@@ -11,6 +11,7 @@ import io.windlass.edge.http.handler.HttpMeters;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.SingleRequests;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
@@ -30,6 +31,7 @@ import java.util.Optional;
  * @param replies the memory for large answers
  * @param rows the shape of the result, if it is a paginated list
  * @param isTagged whether a success has an {@code ETag}
+ * @param singles packs plain requests, if the endpoint has a batch for them
  */
 public record EndpointHandler<S>(
         EndpointCall<S> call,
@@ -39,7 +41,8 @@ public record EndpointHandler<S>(
         HeavyWork heavy,
         MemoryPool replies,
         Optional<ListedRows.Shape> rows,
-        boolean isTagged)
+        boolean isTagged,
+        Optional<SingleRequests<S>> singles)
         implements HttpHandler {
 
     public static <S> EndpointHandler<S> of(
@@ -52,7 +55,8 @@ public record EndpointHandler<S>(
                 heavy,
                 shared.replies(feature),
                 ListedRows.Shape.of(endpoint),
-                Preconditions.isTagged(endpoint, feature.endpoints()));
+                Preconditions.isTagged(endpoint, feature.endpoints()),
+                SingleRequests.of(feature, endpoint, service));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -56,9 +57,23 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
     public void body(byte[] bytes) {
         if (bytes.length > 0 && !MediaTypes.isJson(request)) {
             sender.send(MediaTypes.unsupported(request, "application/json"));
-        } else {
+        } else if (!isPacked(bytes)) {
             serve(bytes);
         }
+    }
+
+    private boolean isPacked(byte[] bytes) {
+        return handler.singles().isPresent()
+                && new Conditions(request, sender).parameters().isEmpty()
+                && caller.orElseThrow().isValid()
+                && handler.singles().get().offer(caller.get(), bytes, header(), reply -> {
+                    // The general path raises the format of a partition that is behind.
+                    if (FormatFeature.TOO_NEW.equals(reply.answer())) {
+                        serve(bytes);
+                    } else {
+                        accept(reply);
+                    }
+                });
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.answer.Unavailable;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -34,7 +35,8 @@ public final class BodyCollector implements Handler<Buffer> {
     private final HttpServerRequest request;
     private final BodyLimit limit;
     private final Receiver receiver;
-    private Buffer body = Buffer.buffer(0);
+    private byte[] body = NOTHING;
+    private int length;
     private int reservedBytes;
     private boolean isDraining;
     private boolean closesAtEnd;
@@ -95,13 +97,16 @@ public final class BodyCollector implements Handler<Buffer> {
             if (drainedBytes > DRAIN_BYTES_MAX) {
                 request.connection().close();
             }
-        } else if (body.length() + chunk.length() > limit.bytesMax()) {
+        } else if (length + chunk.length() > limit.bytesMax()) {
             refuseSize();
-        } else if (body.length() == 0) {
-            // Nearly every body comes in one piece.
-            body = chunk;
-        } else if (reservedBytes > 0 || tryReserve()) {
-            body.appendBuffer(chunk);
+        } else if (length == 0 || reservedBytes > 0 || tryReserve()) {
+            int end = length + chunk.length();
+            if (end > body.length) {
+                // Nearly every body comes in one piece.
+                body = Arrays.copyOf(body, Math.max(end, Math.min(2 * length, limit.bytesMax())));
+            }
+            chunk.getBytes(body, length);
+            length = end;
         }
     }
 
@@ -124,7 +129,7 @@ public final class BodyCollector implements Handler<Buffer> {
         request.response().endHandler(answered -> releaseReservation());
         request.response().closeHandler(gone -> releaseReservation());
         request.exceptionHandler(gone -> releaseReservation());
-        body = Buffer.buffer((int) announced).appendBuffer(body);
+        body = Arrays.copyOf(body, Math.max(length, (int) announced));
         return true;
     }
 
@@ -145,7 +150,9 @@ public final class BodyCollector implements Handler<Buffer> {
 
     private void ended() {
         if (!isDraining) {
-            Responder.attempt(request.response(), () -> receiver.body(body.getBytes()));
+            Responder.attempt(
+                    request.response(),
+                    () -> receiver.body(length == body.length ? body : Arrays.copyOf(body, length)));
         } else if (closesAtEnd) {
             request.connection().close();
         }
@@ -160,7 +167,7 @@ public final class BodyCollector implements Handler<Buffer> {
     /** Responds early and discards the rest of the body. */
     private void refuse(Problem problem) {
         isDraining = true;
-        body = Buffer.buffer(0);
+        body = NOTHING;
         releaseReservation();
         receiver.refused(problem);
     }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  */
 record BatchRun<S>(Feature<S> feature, List<PartitionVerticle> partitions, Forwarding forwarding) {
     /** The items that have a plan, by index. Plans run only in a group of several partitions. */
-    static <S> SortedMap<Integer, Verb.Intent<S>> planned(List<Read<Verb.Intent<S>>> intents, int partitions) {
+    private static <S> SortedMap<Integer, Verb.Intent<S>> planned(List<Read<Verb.Intent<S>>> intents, int partitions) {
         SortedMap<Integer, Verb.Intent<S>> planned = new TreeMap<>();
         for (int i = 0; i < intents.size() && partitions > 1; i++) {
             if (intents.get(i) instanceof Read.Good<Verb.Intent<S>> good

@@ -192,26 +192,25 @@ public final class NodeService implements Service, RunService {
     @Override
     public <S> void callAll(
             Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
-        callAllAtOnce(feature, verb, requests, onReplies);
-    }
 
-    @Override
-    public <S> boolean callAllAtOnce(
-            Feature<S> feature, Verb.Submit<S> verb, List<Read<Request>> requests, Consumer<List<Reply>> onReplies) {
         Runnable again = () -> callAll(feature, verb, requests, onReplies);
         if (isEarly(feature, again, requests.size(), onReplies)) {
-            return false;
+            return;
         }
         ReplyWay<List<Reply>> way = way(requests.size(), onReplies);
-        boolean[] isAtOnce = {true};
+
         way.attempt(() -> {
             List<Read<Verb.Intent<S>>> intents = requests.stream()
                     .map(read -> read.then(verb.reader()::read))
                     .toList();
-            isAtOnce[0] = BatchRun.planned(intents, groups.of(feature).size()).isEmpty();
+
             submitAll(feature, intents, way);
         });
-        return isAtOnce[0];
+    }
+
+    @Override
+    public boolean hasOnePartition(Feature<?> feature) {
+        return knows(feature) && groups.of(feature).size() == 1;
     }
 
     @Override

@@ -40,6 +40,7 @@ import io.windlass.kernel.rule.Moment;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The endpoints of transfers and their audit. */
 final class TransferEndpoints {
@@ -166,7 +167,11 @@ final class TransferEndpoints {
                 List.of(),
                 Optional.empty(),
                 new Verb.Batch<>(
-                        "transfers", transfer(112, "/v1/transfers"), SUBMIT, Optional.of(TransferPacking::new)));
+                        "transfers",
+                        transfer(112, "/v1/transfers"),
+                        SUBMIT,
+                        Optional.of(TransferPacking::new),
+                        Set.of(111, 112)));
     }
 
     private static Read<Verb.Intent<Wallets>> read(Request request, Optional<LocalDate> valueDate) {

@@ -217,7 +217,7 @@ public final class Holds {
      * The sequence at which an undecided hold, or a group with hold legs, has taken this id, or 0.
      */
     public long begun(Id128 source, Id128 id) {
-        if (tried.count() + holdGroups.count() + claims.count() == 0) {
+        if (!hasBegunAny()) {
             return 0;
         }
         OpenGroup.Id group = new OpenGroup.Id(source, id);
@@ -226,5 +226,9 @@ public final class Holds {
                 .or(() -> holdGroup(group).map(one -> one.begun().sequence()))
                 .or(() -> claims.find(new Hold.Id(source, id)).map(HoldClaim::begunAt))
                 .orElse(0L);
+    }
+
+    public boolean hasBegunAny() {
+        return tried.count() + holdGroups.count() + claims.count() > 0;
     }
 }

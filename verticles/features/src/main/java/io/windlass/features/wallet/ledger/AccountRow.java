@@ -54,15 +54,31 @@ public record AccountRow(
     }
 
     /** Sets the posted balance; the in-place equivalent of {@link Balances#nextPosted}. */
-    static RowChange posting(long posted, long sequence) {
-        return (words, at) -> {
+    static final class Post implements RowChange {
+        private long posted;
+        private long sequence;
+        private long version;
+
+        Post of(long newPosted, long newSequence) {
+            posted = newPosted;
+            sequence = newSequence;
+            return this;
+        }
+
+        /** The version of the row that it has changed last. */
+        long version() {
+            return version;
+        }
+
+        @Override
+        public void apply(long[] words, int at) {
             words[at + POSTED] = posted;
-            words[at + VERSION]++;
+            version = ++words[at + VERSION];
             words[at + LAST_SEQUENCE] = sequence;
-        };
+        }
     }
 
-    /** Like {@link #posting}, but also sets the held amount. */
+    /** Like {@link Post}, but also sets the held amount. */
     static RowChange moving(long posted, long held, long sequence) {
         return (words, at) -> {
             words[at + POSTED] = posted;
@@ -72,7 +88,7 @@ public record AccountRow(
         };
     }
 
-    /** Like {@link #posting}, but also sets the held and incoming amounts. */
+    /** Like {@link Post}, but also sets the held and incoming amounts. */
     static RowChange moving(Posting account, long sequence) {
         return (words, at) -> {
             words[at + POSTED] = account.posted();

@@ -23,6 +23,14 @@ public record AccountView(RowCursor row) {
         return new Id128(row.word(AccountRow.NAME), row.word(AccountRow.NAME + 1));
     }
 
+    long nameHigh() {
+        return row.word(AccountRow.NAME);
+    }
+
+    long nameLow() {
+        return row.word(AccountRow.NAME + 1);
+    }
+
     public boolean isNamed(Id128 name) {
         return row.word(AccountRow.NAME) == name.high() && row.word(AccountRow.NAME + 1) == name.low();
     }

@@ -47,13 +47,6 @@ public record NotedTransfer(Transfer transfer) implements WalletCommand, Idempot
         return no.isPresent() ? refuse(wanted, Denial.of(no.get(), source)) : Outcome.logged(wanted.moved(state));
     }
 
-    /** Like {@link Transfer#usual}, for a transfer that reverses nothing. */
-    public Optional<Event<Wallets>> usual(Wallets state, Moment moment) {
-        return Transfer.isUsual(state, transfer.id(), transfer.amount(), transfer.currency(), moment)
-                ? Optional.of(moved(state))
-                : Optional.empty();
-    }
-
     private TransferNoted moved(Wallets state) {
         return new TransferNoted(
                 this,

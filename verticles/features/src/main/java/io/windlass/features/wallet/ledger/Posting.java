@@ -32,7 +32,7 @@ public record Posting(long handle, long posted, long held, long incoming, long p
                 before.incoming() + incoming,
                 before.lastSequence(),
                 levels,
-                levels == 0 ? Skips.NONE : state.skipsOf(before.handle()).named(levels));
+                state.skipsOf(before.handle(), levels));
     }
 
     public void write(Sink sink) {

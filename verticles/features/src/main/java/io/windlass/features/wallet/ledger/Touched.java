@@ -21,12 +21,7 @@ public record Touched(long handle, long posted, long held, long previous, int le
     public static Touched of(Wallets state, AccountView before, long posted, long held) {
         int levels = Skips.levels(before.version() + 1);
         return new Touched(
-                before.handle(),
-                posted,
-                held,
-                before.lastSequence(),
-                levels,
-                levels == 0 ? Skips.NONE : state.skipsOf(before.handle()).named(levels));
+                before.handle(), posted, held, before.lastSequence(), levels, state.skipsOf(before.handle(), levels));
     }
 
     /** Completes a transfer that was read from a compact event, which leaves the id of this account empty. */

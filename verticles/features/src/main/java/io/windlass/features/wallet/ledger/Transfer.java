@@ -17,6 +17,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * Moves money between two accounts, once for each id of the source account.
@@ -188,30 +189,6 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
                 hasDestination ? Party.of(destination) : Party.missing(to.text())));
     }
 
-    /**
-     * The fast path: decides a plain transfer between the two different accounts in {@link
-     * Wallets#debited} and {@link Wallets#credited}. Returns empty if the id was used or a rule
-     * refuses the transfer.
-     */
-    public static Optional<Event<Wallets>> usual(
-            Wallets state, CommandId id, long amount, int currency, Moment moment) {
-        return isUsual(state, id, amount, currency, moment)
-                ? Optional.of(Transferred.between(state, state.debited(), state.credited(), id, amount))
-                : Optional.empty();
-    }
-
-    static boolean isUsual(Wallets state, CommandId id, long amount, int currency, Moment moment) {
-        AccountView source = state.debited();
-        AccountView destination = state.credited();
-        boolean mayBeMisrouted = !source.isCustomer()
-                && !destination.isCustomer()
-                && state.stripes().count() > 0;
-        return !mayBeMisrouted
-                && !id.isInFuture(moment.timeNanos())
-                && !state.isUsed(source.name(), id.value())
-                && refusal(source, destination, amount, currency).isEmpty();
-    }
-
     /** The refusal of an amount between two existing accounts, if there is one. */
     public static Optional<WalletRejection> refusal(
             AccountView source, AccountView destination, long amount, int currency) {
@@ -331,13 +308,19 @@ public record Transfer(CommandId id, int tenant, AccountId from, AccountId to, l
     }
 
     public static Transfer read(Source source) {
+        return read(source, AccountId::of);
+    }
+
+    /** Reads a transfer; {@code accounts} adds the hash to the tenant and the id of an account. */
+    public static Transfer read(Source source, BiFunction<Integer, String, AccountId> accounts) {
         int flags = source.u8();
         boolean hasText = (flags & ID_TEXT) != 0;
         CommandId id = CommandId.read(source.u128(), hasText, source);
         int tenant = source.u32();
         int currency = source.u16();
         long amount = source.u64();
-        Transfer plain = of(id, tenant, source.text(), source.text(), amount, currency);
+        AccountId from = accounts.apply(tenant, source.text());
+        Transfer plain = new Transfer(id, tenant, from, accounts.apply(tenant, source.text()), amount, currency);
         return (flags & NOTED) == 0 ? plain : plain.with(Note.read(source));
     }
 }

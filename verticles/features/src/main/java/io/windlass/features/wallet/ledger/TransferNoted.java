@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * @param from the source account after the event
  * @param to the destination account after the event
  */
-@Message(value = 0x0196, format = Crossings.FORMAT)
+@Message(value = WalletEvent.TRANSFER_NOTED, format = Crossings.FORMAT)
 public record TransferNoted(NotedTransfer cause, Posting from, Posting to) implements TransferEvent, PostingEvent {
     @Override
     public void evolve(Wallets state, Moment moment) {

@@ -37,7 +37,7 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
         implements TransferEvent {
     private static final int ID_TEXT = 1;
     private static final int ID_AT = 8;
-    private static final int LEVEL_BITS = 4;
+    static final int LEVEL_BITS = 4;
     private static final int LEVEL_MASK = 0xF;
 
     /**
@@ -57,7 +57,7 @@ public record Transferred(CommandId id, int tenant, int currency, long amount, l
                     before.posted() + change,
                     before.lastSequence(),
                     levels,
-                    levels == 0 ? Skips.NONE : state.skipsOf(before.handle()).named(levels));
+                    state.skipsOf(before.handle(), levels));
         }
     }
 

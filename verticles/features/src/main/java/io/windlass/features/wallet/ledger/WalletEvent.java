@@ -15,6 +15,7 @@ import java.util.List;
 public interface WalletEvent extends DescribedEvent<Wallets> {
     int TRANSFERRED = 0x0186;
     int TRANSFER_REFUSED = 0x0187;
+    int TRANSFER_NOTED = 0x0196;
 
     @Override
     default List<Notice> notices(Wallets committed, Moment moment) {

@@ -22,7 +22,7 @@ public final class WalletFields {
     private static final String METADATA_TOO_LARGE = "metadata-too-large";
 
     /** The ids that the fast path accepts; others take the normal reader. */
-    public static final TokenType USUAL_ID = FieldTypes.token("A-Za-z0-9._:-", "A-Za-z0-9._:-", 1, 64, INVALID_ID);
+    public static final TokenType USUAL_ID = FieldTypes.token(" !#-\\[\\]-~", " !#-\\[\\]-~", 1, 200, INVALID_ID);
 
     private static final FieldType<String> ID_TYPE = FieldTypes.name(INVALID_ID);
     private static final FieldType<String> CODE_TYPE =

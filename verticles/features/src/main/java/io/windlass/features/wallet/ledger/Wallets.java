@@ -49,6 +49,8 @@ public abstract class Wallets implements ChannelState {
     private final Reversals reversals;
     private final AccountView debited = AccountView.unset();
     private final AccountView credited = AccountView.unset();
+    private final LocalTransfer local = new LocalTransfer(this);
+    private final AccountRow.Post post = new AccountRow.Post();
 
     protected Wallets(TableSource source) {
         this.accounts = source.rows(AccountRow.ROWS);
@@ -68,6 +70,9 @@ public abstract class Wallets implements ChannelState {
 
     /** The sequence at which an open request of any protocol has taken this id, or 0. */
     public abstract long begun(Id128 source, Id128 id);
+
+    /** False only if {@link #begun} is 0 for every id. */
+    protected abstract boolean hasBegunAny();
 
     /**
      * The event that begins a transfer to another partition in a run. The transfer has passed all
@@ -126,6 +131,11 @@ public abstract class Wallets implements ChannelState {
         return credited;
     }
 
+    /** The reusable transfer between these two views. */
+    public LocalTransfer local() {
+        return local;
+    }
+
     /** Positions {@code view} on an account; returns false if the account does not exist. */
     public boolean view(Id128 name, AccountView view) {
         return view(handleOf(name), view);
@@ -158,9 +168,9 @@ public abstract class Wallets implements ChannelState {
         return details.find(Key.of(handle)).orElseThrow(() -> new Invariant(NO_ROW));
     }
 
-    /** The skip links of an existing account. */
-    Skips skipsOf(long handle) {
-        return detail(handle).skips();
+    /** The lowest {@code levels} of the skip links of an existing account. */
+    Skips skipsOf(long handle, int levels) {
+        return levels == 0 ? Skips.NONE : detail(handle).skips().named(levels);
     }
 
     /** The name hash of an existing account. */
@@ -202,7 +212,12 @@ public abstract class Wallets implements ChannelState {
 
     /** Prefetches the id; required before looking it up. */
     public long needId(Id128 source, Id128 id) {
-        return ids.need(Key.of(source, id));
+        return ids.need(source.high(), source.low(), id.high(), id.low());
+    }
+
+    /** The same for the two halves of an id. */
+    public long needId(AccountView source, long high, long low) {
+        return ids.need(source.nameHigh(), source.nameLow(), high, low);
     }
 
     public String idOf(AccountProfile profile) {
@@ -245,6 +260,12 @@ public abstract class Wallets implements ChannelState {
     /** Whether an id of a source account was used. */
     public boolean isUsed(Id128 source, Id128 id) {
         return ids.contains(Key.of(source, id)) || begun(source, id) != 0;
+    }
+
+    /** The same for the two halves of an id. */
+    boolean isUsed(AccountView source, long high, long low) {
+        return ids.contains(source.nameHigh(), source.nameLow(), high, low)
+                || (hasBegunAny() && begun(source.name(), new Id128(high, low)) != 0);
     }
 
     public Registry registry() {
@@ -316,8 +337,8 @@ public abstract class Wallets implements ChannelState {
 
     /** Sets the posted balance, as {@link Balances#nextPosted} would. */
     void post(long handle, long posted, long sequence) {
-        accounts.change(handle, AccountRow.posting(posted, sequence));
-        link(handle, sequence);
+        accounts.change(handle, post.of(posted, sequence));
+        link(handle, post.version(), sequence);
     }
 
     /** Sets the posted and held balances after a step of a cross-partition transfer. */
@@ -334,7 +355,11 @@ public abstract class Wallets implements ChannelState {
     }
 
     private void link(long handle, long sequence) {
-        int levels = Skips.levels(accounts.word(handle, AccountRow.VERSION));
+        link(handle, accounts.word(handle, AccountRow.VERSION), sequence);
+    }
+
+    private void link(long handle, long version, long sequence) {
+        int levels = Skips.levels(version);
         if (levels > 0) {
             details.change(handle, AccountDetail.linking(levels, sequence));
         }
@@ -342,6 +367,11 @@ public abstract class Wallets implements ChannelState {
 
     public void decide(DecidedId id) {
         ids.add(id);
+    }
+
+    /** Adds the words of a {@link DecidedId}. */
+    void decide(long[] row) {
+        ids.append(row);
     }
 
     public void register(Currency currency) {

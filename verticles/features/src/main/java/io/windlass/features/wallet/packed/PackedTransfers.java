@@ -10,10 +10,10 @@ import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Crossings;
+import io.windlass.features.wallet.ledger.LocalTransfer;
 import io.windlass.features.wallet.ledger.Settled;
 import io.windlass.features.wallet.ledger.Stripes;
 import io.windlass.features.wallet.ledger.Transfer;
-import io.windlass.features.wallet.ledger.Transferred;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.runs.SourceStepped;
@@ -171,7 +171,7 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
     public long touchBehind(Wallets state, int index) {
         AccountView source = state.debited();
         return state.view(handle(state, index, TransferLayout.DEBIT_AT), source)
-                ? state.needId(source.name(), id(index).value())
+                ? state.needId(source, word(index, 0), word(index, Long.BYTES))
                 : 0;
     }
 
@@ -185,7 +185,6 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
         long debit = handle(state, index, TransferLayout.DEBIT_AT);
         long credit = handle(state, index, TransferLayout.CREDIT_AT);
         long amount = word(index, TransferLayout.AMOUNT_AT);
-        CommandId id = id(index);
         boolean isUsual = isPlain(index)
                 && amount > 0
                 && debit != credit
@@ -193,7 +192,11 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
                 && state.view(credit, destination)
                 && source.tenant() == caller().tenant()
                 && destination.tenant() == caller().tenant();
-        return isUsual ? Transfer.usual(state, id, amount, currency(index), moment) : Optional.empty();
+        return isUsual
+                ? state.local()
+                        .begin(word(index, 0), word(index, Long.BYTES), amount)
+                        .decide(currency(index), moment)
+                : Optional.empty();
     }
 
     private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
@@ -257,13 +260,9 @@ final class PackedTransfers extends PackedBytes<Wallets> implements GuardedItems
             results.stepped(index, step, moment);
             return;
         }
-        Transferred done = (Transferred) event;
-        long from = isStriped(index, TransferLayout.DEBIT_AT)
-                ? Settled.STRIPED
-                : done.from().posted();
-        long to = isStriped(index, TransferLayout.CREDIT_AT)
-                ? Settled.STRIPED
-                : done.to().posted();
+        LocalTransfer done = (LocalTransfer) event;
+        long from = isStriped(index, TransferLayout.DEBIT_AT) ? Settled.STRIPED : done.fromBalance();
+        long to = isStriped(index, TransferLayout.CREDIT_AT) ? Settled.STRIPED : done.toBalance();
         results.done(index, from, to, moment, false);
     }
 

@@ -1,6 +1,7 @@
 package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sha256;
 import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
@@ -18,8 +19,8 @@ import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
 
 /**
- * Packs the transfers of a batch that have five valid required fields and at most a description. Other
- * items take the normal reader, which reports errors.
+ * Packs the valid transfers of a batch. The others take the general reader, which reports errors, and so do those
+ * that choose a protocol or may have a value date.
  */
 public final class TransferPacking implements Packing<Wallets> {
     static final int FROM = WalletFields.OF_TRANSFER.indexOf(WalletFields.FROM);
@@ -33,14 +34,6 @@ public final class TransferPacking implements Packing<Wallets> {
     private static final int DESCRIPTION = WalletFields.OF_TRANSFER.indexOf(WalletFields.DESCRIPTION);
     private static final int METADATA = WalletFields.OF_TRANSFER.indexOf(WalletFields.METADATA);
 
-    /** Shared by all batches: accounts recur, and hashing an id is as costly as parsing it. */
-    private static final KeptNames NAMES = new KeptNames();
-
-    /**
-     * With more accounts than places, most entries would be evicted unread: each costs the collector more than a hash.
-     */
-    private static final int KEPT_EVERY = 16;
-
     private static final Optional<Note> NO_NOTE = Optional.of(Note.NONE);
 
     private final int tenant;
@@ -48,7 +41,7 @@ public final class TransferPacking implements Packing<Wallets> {
     private final Catalog catalog;
     private final ItemTexts texts;
     private final WrittenTransfers transfers;
-    private int misses;
+    private final Sha256 sha256 = new Sha256();
     private String code = "";
     private Optional<Currency> currency = Optional.empty();
 
@@ -62,7 +55,7 @@ public final class TransferPacking implements Packing<Wallets> {
 
     @Override
     public boolean add() {
-        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(METADATA)) {
+        if (texts.isSet(STRATEGY) || texts.isSet(WAIT) || texts.isSet(METADATA) || !isId(FROM) || !isId(TO)) {
             return false;
         }
         CharSequence amount = texts.view(AMOUNT);
@@ -72,51 +65,53 @@ public final class TransferPacking implements Packing<Wallets> {
                 || !(Amounts.positive("", amount, known.get()) instanceof Read.Good<Long> units)) {
             return false;
         }
-        Optional<CommandId> id = id(texts.view(ID));
-        Optional<Id128> from = name(FROM);
-        Optional<Id128> to = name(TO);
+        Optional<CommandId> id = id();
+        Id128 from = texts.hash(FROM, sha256.tenant(tenant));
+        Id128 to = texts.hash(TO, sha256.tenant(tenant));
         Optional<Note> note = note();
-        if (note.isEmpty() || id.isEmpty() || from.isEmpty() || to.isEmpty() || from.equals(to)) {
+        if (note.isEmpty() || id.isEmpty() || from.equals(to)) {
             return false;
         }
-        transfers.add(id.get(), from.get(), to.get(), units.value(), known.get().number());
-        if (note.get().hasText()) {
-            transfers.describeLast(note.get());
-        }
+        transfers.add(id.get(), from, to, units.value(), known.get().number(), note.get());
         return true;
     }
 
-    /** Empty if the description is not valid. */
+    /** Empty if the note needs the general reader. */
     private Optional<Note> note() {
-        if (texts.view(DESCRIPTION).isEmpty()) {
+        if (texts.view(DESCRIPTION).isEmpty() && texts.object().isEmpty()) {
             return NO_NOTE;
         }
-        return WalletFields.DESCRIPTION.read(texts.view(DESCRIPTION).toString()) instanceof Read.Good<String> text
-                ? Optional.of(Note.of(text.value(), Metadata.NONE, hasDetails))
+        Optional<Metadata> metadata = texts.object().isEmpty()
+                ? Optional.of(Metadata.NONE)
+                : metadata(texts.object().get());
+        if (metadata.isEmpty()
+                || !(WalletFields.DESCRIPTION.read(texts.view(DESCRIPTION).toString())
+                        instanceof Read.Good<String> text)) {
+            return Optional.empty();
+        }
+        Note note = Note.of(text.value(), metadata.get(), hasDetails);
+        return note.hasText() ? Optional.of(note) : NO_NOTE;
+    }
+
+    private static Optional<Metadata> metadata(ItemTexts.Nested object) {
+        return object.field() == METADATA
+                        && !object.members().containsKey("date")
+                        && WalletFields.METADATA.read(object.members()) instanceof Read.Good<Metadata> good
+                ? Optional.of(good.value())
                 : Optional.empty();
     }
 
-    /** Parses a transaction id; a UUID needs no further validation. */
-    private static Optional<CommandId> id(CharSequence words) {
-        Optional<CommandId> uuid = CommandId.ofUuid(words);
-        return uuid.isPresent() || !WalletFields.USUAL_ID.matches(words) ? uuid : Optional.of(CommandId.of(words));
+    /** Parses the transaction id; a UUID needs no further validation. */
+    private Optional<CommandId> id() {
+        Optional<CommandId> uuid = CommandId.ofUuid(texts.view(ID));
+        return uuid.isPresent() || !isId(ID)
+                ? uuid
+                : Optional.of(
+                        new CommandId(texts.hash(ID, sha256), texts.view(ID).toString()));
     }
 
-    /**
-     * Returns the name hash of the account id in {@code field}; empty if the id needs the normal
-     * reader.
-     */
-    private Optional<Id128> name(int field) {
-        Optional<Id128> known = NAMES.find(tenant, texts, field);
-        if (known.isPresent() || !WalletFields.USUAL_ID.matches(texts.view(field))) {
-            return known;
-        }
-        String text = texts.view(field).toString();
-        Id128 name = Wallets.name(tenant, text);
-        if (misses++ % KEPT_EVERY == 0 || NAMES.hasRoom(texts, field)) {
-            NAMES.keep(tenant, texts, field, name);
-        }
-        return Optional.of(name);
+    private boolean isId(int field) {
+        return WalletFields.USUAL_ID.matches(texts.view(field));
     }
 
     /** Looks up a currency, caching the last one because consecutive items usually share it. */

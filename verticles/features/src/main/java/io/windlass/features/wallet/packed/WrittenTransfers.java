@@ -1,12 +1,15 @@
 package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.GuardedBatch;
+import io.windlass.features.wallet.ledger.LocalTransfer;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.NotedTransfer;
 import io.windlass.features.wallet.ledger.Transfer;
@@ -34,15 +37,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The transfers of a JSON batch, which name accounts by id. Plain transfers are packed into words;
- * the others are kept as command records.
+ * The transfers of a JSON batch, which name accounts by id: words, and a {@linkplain LocalTransfer tail} for texts. A
+ * transfer from the general reader also keeps its command record, which routes it.
  *
  * <pre>
  *   0 name of from        2 name of to          4 id          6 amount
  *   7 partition 32 | kind 16 | currency 16      8 handle of from   9 handle of to
+ *   10 end of the tail, which begins at the end of the one before
  * </pre>
  *
- * <p>The partition is that of the destination, if it is another one.
+ * <p>The partition is that of the destination, if it is another one; a record then has {@link #SEVERAL}.
  *
  * <p>The partition caches the handles between prefetching and deciding, and uses one only if its
  * account has the expected name.
@@ -51,8 +55,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     /** The memory of a transfer that becomes a record, in bytes; the others take less. */
     private static final int COMMAND_BYTES = 512;
 
-    private static final int USUAL_ITEMS = 1_024;
-    private static final int WORDS = 10;
+    private static final int WORDS = 11;
     private static final int FROM = 0;
     private static final int TO = 2;
     private static final int ID = 4;
@@ -60,6 +63,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     private static final int KIND = 7;
     private static final int FROM_HANDLE = 8;
     private static final int TO_HANDLE = 9;
+    private static final int TAIL_END = 10;
     private static final int CURRENCY_MASK = 0xFFFF;
     private static final int KIND_SHIFT = 16;
     private static final int KIND_MASK = 0xFFFF;
@@ -74,11 +78,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     private final ItemTexts texts;
     private final ItemOutcomes outcomes;
     private final Map<Integer, Verb.Intent<Wallets>> records = new HashMap<>();
-    private long[] words = new long[USUAL_ITEMS * WORDS];
+    private final Sink tails = new Sink(0);
+    private long[] words;
     private int count;
-
-    /** The transfers that have a description, by index; null for the others. */
-    private Transfer[] described = {};
 
     /** The items that were answered before they were routed. */
     private final BitSet refused = new BitSet();
@@ -89,10 +91,40 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         this.catalog = catalog;
         this.texts = texts;
         this.outcomes = outcomes;
+        this.words = new long[outcomes.capacity() * WORDS];
     }
 
-    void add(CommandId id, Id128 from, Id128 to, long amount, int currency) {
-        int at = next(id.isUuid() ? UUID : TEXT);
+    void add(CommandId id, Id128 from, Id128 to, long amount, int currency, Note note) {
+        pack(id.isUuid() ? UUID : TEXT, id, from, to, amount, currency);
+        if (note.isEmpty()) {
+            LocalTransfer.writeTail(id, tails);
+        } else {
+            LocalTransfer.writeTail(withoutNote(count - 1).with(note), tails);
+        }
+        endTail();
+    }
+
+    void add(Verb.Intent<Wallets> intent) {
+        records.put(count, intent);
+        Transfer transfer =
+                intent.command() instanceof NotedTransfer noted ? noted.transfer() : (Transfer) intent.command();
+        pack(
+                RECORD,
+                transfer.id(),
+                transfer.from().name(),
+                transfer.to().name(),
+                transfer.amount(),
+                transfer.currency());
+        if (transfer.note().isEmpty()) {
+            LocalTransfer.writeTail(transfer.id(), tails);
+        } else {
+            LocalTransfer.writeTail(transfer, tails);
+        }
+        endTail();
+    }
+
+    private void pack(int kind, CommandId id, Id128 from, Id128 to, long amount, int currency) {
+        int at = next(kind);
         set(at + FROM, from);
         set(at + TO, to);
         set(at + ID, id.value());
@@ -100,25 +132,21 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         words[at + KIND] |= currency;
     }
 
-    /** Gives a note to the transfer that was added last. */
-    void describeLast(Note note) {
-        if (described.length < count) {
-            described = Arrays.copyOf(described, words.length / WORDS);
-        }
-        described[count - 1] = transfer(count - 1).with(note);
+    private void endTail() {
+        words[(count - 1) * WORDS + TAIL_END] = tails.length();
     }
 
-    private boolean isDescribed(int index) {
-        return index < described.length && described[index] != null;
+    private int tailStart(int index) {
+        return index == 0 ? 0 : tailEnd(index - 1);
     }
 
-    void add(Verb.Intent<Wallets> intent) {
-        records.put(count, intent);
-        next(RECORD);
+    private int tailEnd(int index) {
+        return (int) word(index, TAIL_END);
     }
 
     void skip() {
         next(NOTHING);
+        endTail();
     }
 
     private int next(int kind) {
@@ -174,7 +202,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (partitions == 1) {
             return 0;
         }
-        Route route = kind == RECORD ? records.get(index).route() : catalog.route(transfer(index));
+        Route route = kind == RECORD ? records.get(index).route() : catalog.route(withoutNote(index));
         return route.partition(partitions).orElse(SEVERAL);
     }
 
@@ -183,6 +211,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (kind(index) == RECORD) {
             Verb.Intent<Wallets> intent = records.get(index).in(partitions, first);
             records.put(index, intent);
+            words[index * WORDS + KIND] |= (long) SEVERAL << PARTITION_SHIFT;
             return intent.route().partition(partitions).orElse(SEVERAL);
         }
         long other =
@@ -193,7 +222,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public long touch(Wallets state, int index) {
-        if (kind(index) == RECORD) {
+        if (partition(index) == SEVERAL) {
             return record(index).touch(state);
         }
         Id128 source = pair(index, FROM);
@@ -202,7 +231,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public long touchBehind(Wallets state, int index) {
-        if (kind(index) == RECORD) {
+        if (partition(index) == SEVERAL) {
             return record(index).touchBehind(state);
         }
         int at = index * WORDS;
@@ -215,18 +244,17 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
 
     @Override
     public Optional<Event<Wallets>> usual(Wallets state, int index, Moment moment) {
-        if (kind(index) != RECORD && partition(index) != 0) {
-            return usualAcross(state, index, moment);
+        if (partition(index) != 0) {
+            return kind(index) == RECORD ? Optional.empty() : usualAcross(state, index, moment);
         }
-        boolean isThere = kind(index) != RECORD
-                && view(state, index, FROM_HANDLE, FROM, state.debited())
-                && view(state, index, TO_HANDLE, TO, state.credited());
-        if (isThere && isDescribed(index)) {
-            return new NotedTransfer(described[index]).usual(state, moment);
+        if (!view(state, index, FROM_HANDLE, FROM, state.debited())
+                || !view(state, index, TO_HANDLE, TO, state.credited())) {
+            return Optional.empty();
         }
-        return isThere
-                ? Transfer.usual(state, id(index), word(index, AMOUNT), currency(index), moment)
-                : Optional.empty();
+        return state.local()
+                .begin(word(index, ID), word(index, ID + 1), word(index, AMOUNT))
+                .tail(tails.array(), tailStart(index), tailEnd(index))
+                .decide(currency(index), moment);
     }
 
     private Optional<Event<Wallets>> usualAcross(Wallets state, int index, Moment moment) {
@@ -267,6 +295,9 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
         if (event instanceof SourceStepped step && step.isBeginning()) {
             outcomes.answered(index, new Answer.Accepted(Answer.Success.PENDING, new Begun(id(index), moment)), false);
             outcomes.stands(index, moment.partition(), moment.sequence());
+        } else if (outcomes.keepsAnswers()) {
+            outcomes.answered(index, ((LocalTransfer) event).answer(moment), false);
+            outcomes.stands(index, moment.partition(), moment.sequence());
         } else {
             outcomes.done(index, moment);
         }
@@ -290,9 +321,17 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     }
 
     private Transfer transfer(int index) {
-        if (isDescribed(index)) {
-            return described[index];
+        Transfer plain = withoutNote(index);
+        int start = tailStart(index);
+        if (start == tailEnd(index) || (tails.array()[start] & Transfer.NOTED) == 0) {
+            return plain;
         }
+        Source tail = new Source(tails.array());
+        tail.position(start);
+        return Transfer.read(tail, (any, id) -> id.equals(plain.from().text()) ? plain.from() : plain.to());
+    }
+
+    private Transfer withoutNote(int index) {
         return new Transfer(
                 id(index),
                 tenant,

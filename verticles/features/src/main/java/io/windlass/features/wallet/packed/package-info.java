@@ -1,7 +1,6 @@
 /**
  * Transfers come as records, as packed ones that name accounts by handle ({@code PackedTransfers}),
  * or as packed ones of a JSON batch that name them by id ({@code WrittenTransfers}); {@code
- * Transfer} has the rules of all three. {@code KeptNames} caches the hashes of up to 32,768 recent
- * account ids.
+ * Transfer} has the rules of all three. Within a partition, {@code LocalTransfer} decides the packed ones.
  */
 package io.windlass.features.wallet.packed;

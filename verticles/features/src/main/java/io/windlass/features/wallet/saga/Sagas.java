@@ -41,7 +41,11 @@ public final class Sagas {
 
     /** The sequence at which an open transfer has taken this id, or 0. */
     public long begun(Id128 source, Id128 id) {
-        return open.count() == 0 ? 0 : open.word(Key.of(source, id), OpenTransfer.SEQUENCE, 0);
+        return !hasBegunAny() ? 0 : open.word(Key.of(source, id), OpenTransfer.SEQUENCE, 0);
+    }
+
+    public boolean hasBegunAny() {
+        return open.count() > 0;
     }
 
     public Optional<OpenTransfer> find(Id128 source, Id128 id) {

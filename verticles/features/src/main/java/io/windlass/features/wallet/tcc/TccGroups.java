@@ -28,9 +28,13 @@ public final class TccGroups {
 
     /** The sequence at which an open group has taken this id, or 0. */
     public long begun(Id128 source, Id128 id) {
-        return groups.count() == 0
+        return !hasBegunAny()
                 ? 0
                 : group(new OpenGroup.Id(source, id)).map(OpenGroup::begunAt).orElse(0L);
+    }
+
+    public boolean hasBegunAny() {
+        return groups.count() > 0;
     }
 
     /** The event for a reply that belongs to no group here; empty if nothing waits for it. */

@@ -1,0 +1,100 @@
+package io.windlass.edge.request;
+
+import io.vertx.core.Vertx;
+import io.windlass.edge.access.Caller;
+import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.packed.ItemOutcomes;
+import io.windlass.kernel.partition.Position;
+import io.windlass.kernel.partition.Reply;
+import io.windlass.kernel.partition.Service;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Packs the requests that one turn of an event loop reads for an endpoint into a batch for each principal. It takes
+ * none in a group of several partitions, where all would wait for the slowest partition. Used on that loop.
+ */
+public final class SingleRequests<S> {
+
+    private final EndpointCall<S> item;
+    private final Verb.Batch<S> verb;
+    private final Map<Principal, TurnBatch> open = new HashMap<>();
+    private int expected = 1;
+
+    private SingleRequests(EndpointCall<S> item, Verb.Batch<S> verb) {
+        this.item = item;
+        this.verb = verb;
+    }
+
+    /** Empty unless a batch of the feature names {@code endpoint} among its {@link Verb.Batch#singles}. */
+    public static <S> Optional<SingleRequests<S>> of(Feature<S> feature, Endpoint<S> endpoint, Service service) {
+        for (Endpoint<S> other : feature.endpoints()) {
+            if (other.verb() instanceof Verb.Batch<S> batch && batch.singles().contains(endpoint.number())) {
+                return Optional.of(new SingleRequests<>(EndpointCall.of(feature, batch.item(), service), batch));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Takes a plain, valid and allowed request; false for any other.
+     *
+     * @param key its {@code Idempotency-Key}
+     * @param onReply must not throw
+     */
+    public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply) {
+        return item.service().hasOnePartition(item.feature())
+                && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
+                        .offer(body, key, onReply);
+    }
+
+    /** The requests of one principal. */
+    private final class TurnBatch {
+
+        private final ItemPacker<S> packer;
+        private final boolean readsAll;
+        private final List<Consumer<Reply>> receivers = new ArrayList<>(expected);
+
+        TurnBatch(Caller caller) {
+            BatchContext context = BatchContext.of(caller, List.of(), item.permission());
+            packer = ItemPacker.of(item.service(), verb, item.reader(), context, expected)
+                    .orElseThrow();
+            packer.outcomes().keepAnswers();
+            readsAll = caller.principal().may(item.permission().rules().system(), Endpoint.Scope.READ, "");
+            Vertx.currentContext()
+                    .runOnContext(afterInput -> open.remove(caller.principal()).send());
+        }
+
+        boolean offer(byte[] body, Optional<String> key, Consumer<Reply> onReply) {
+            if (!packer.scanWhole(body, key)) {
+                return false;
+            }
+            boolean mayRead = readsAll || item.permission().mayRead(packer.current());
+            return receivers.add(mayRead ? onReply : reply -> onReply.accept(WithoutReadFields.of(reply)));
+        }
+
+        void send() {
+            if (!receivers.isEmpty()) {
+                expected = receivers.size();
+                item.service().callPacked(item.feature(), packer.packed(), this::reply);
+            }
+        }
+
+        private void reply() {
+            ItemOutcomes outcomes = packer.outcomes();
+            for (int i = 0; i < receivers.size(); i++) {
+                List<Position> positions = outcomes.partition(i) == 0
+                        ? List.of()
+                        : List.of(new Position(outcomes.partition(i), outcomes.sequence(i)));
+                receivers.get(i).accept(new Reply(outcomes.answer(i).orElseThrow(), positions, outcomes.isReplayed(i)));
+            }
+        }
+    }
+}
