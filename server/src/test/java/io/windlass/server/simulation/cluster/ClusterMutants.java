@@ -170,12 +170,6 @@ final class ClusterMutants {
                     "!members.getMembers().contains(member)\n" + "                && (wasMember || !isWanted)",
                     "!isWanted"),
             planted(
-                            "a removed founder without entries waits to be admitted",
-                            RAFT + "Membership.java",
-                            "(wasMember || !isWanted)",
-                            "(has > 0 || !isWanted)")
-                    .tryingFirst(1_798_347_000_034L),
-            planted(
                     "a replica that moves in founds a group of its own",
                     RAFT + "RaftSettings.java",
                     "wanted.isFounding() ?",
@@ -186,6 +180,13 @@ final class ClusterMutants {
                     "disk.replace(marker(), new byte[] {1});",
                     ""),
             planted("a leader that has to move keeps the lead", RAFT + "Membership.java", "handOver.run();", ""));
+
+    /** A bug that random runs meet too rarely, so it has a scenario of its own. */
+    static final Planted WAITING_FOUNDER = planted(
+            "a removed founder without entries waits to be admitted",
+            RAFT + "Membership.java",
+            "(wasMember || !isWanted)",
+            "(has > 0 || !isWanted)");
 
     private ClusterMutants() {}
 

@@ -1,5 +1,6 @@
 package io.windlass.server.simulation.cluster;
 
+import io.windlass.kernel.raft.RemovedFounderTest;
 import io.windlass.server.simulation.harness.Lending;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -47,5 +48,12 @@ class ClusterMutantsTest {
     Stream<DynamicTest> plantedBugs() {
         return ClusterMutants.ALL.stream()
                 .map(planted -> planted.mutant().test(planted.name(), "", directory, Seeds.class, SEEDS_MAX));
+    }
+
+    @TestFactory
+    @Tag("planted-bugs")
+    DynamicTest plantedBugOfARemovedFounder() {
+        ClusterMutants.Planted planted = ClusterMutants.WAITING_FOUNDER;
+        return planted.mutant().test(planted.name(), "still waits", directory, RemovedFounderTest.Scenario.class, 1);
     }
 }

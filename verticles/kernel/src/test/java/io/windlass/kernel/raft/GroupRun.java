@@ -4,6 +4,7 @@ import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.kernel.simulation.SimulatedDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ final class GroupRun {
     private final Set<String> cut = new HashSet<>();
     private long latencyNanos = 100_000;
     private double jitter;
+    private Optional<ReplicaPlacement.Wanted> wanted = Optional.empty();
 
     GroupRun(int snapshotInterval, String... names) {
         this.snapshotInterval = snapshotInterval;
@@ -47,10 +49,15 @@ final class GroupRun {
         return members.get(name);
     }
 
+    /** Tells all members which nodes should have a replica. */
+    void place(boolean isFounding, String... nodes) {
+        wanted = Optional.of(new ReplicaPlacement.Wanted(List.of(nodes), names, isFounding, Long.MAX_VALUE));
+    }
+
     /** Starts a node on its disk. */
     MemberRun start(String name) {
         disks.get(name).restart();
-        RaftSettings settings = new RaftSettings(name, names, log(), snapshotInterval);
+        RaftSettings settings = new RaftSettings(name, names, log(), snapshotInterval, () -> wanted);
         MemberRun run = new MemberRun(time, disks.get(name), random::nextLong, new Wire(name), settings);
         members.put(name, run);
         run.start();
@@ -83,6 +90,17 @@ final class GroupRun {
     /** The id of the member that stands on a node. */
     String id(String name) throws IOException {
         return ReplicaRecord.load(disks.get(name), "p/1").orElseThrow().member();
+    }
+
+    /** Whether a node has saved the founders of its group. */
+    boolean isFounded(String name) {
+        try {
+            return ReplicaRecord.load(disks.get(name), "p/1")
+                    .filter(saved -> !saved.founders().all().isEmpty())
+                    .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Sets the latency of every message, in milliseconds. */
