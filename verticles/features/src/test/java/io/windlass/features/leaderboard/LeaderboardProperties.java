@@ -57,9 +57,10 @@ class LeaderboardProperties {
         Tie tie = List.of(Tie.values()).get(random.nextInt(Tie.values().length));
         Leaderboard.Rules rules = new Leaderboard.Rules(Operator.SET, tie, RankedBy.PARTITION);
         live.submit(new OpenLeaderboard(0, rules, 0, "chess", ""));
+        int firstSubScore = random.nextInt(STEPS);
         for (int step = 0; step < STEPS; step++) {
             String user = "u" + random.nextInt(USERS);
-            Points points = new Points(random.nextInt(12), random.nextInt(2));
+            Points points = new Points(random.nextInt(12), step < firstSubScore ? 0 : random.nextInt(2));
             ScoreReport report = new ScoreReport(false, points.first(), Optional.of(points.second()));
             live.submit(new ReportScore(Player.of(0, "chess", user), report, false));
             Held before = held.get(user);

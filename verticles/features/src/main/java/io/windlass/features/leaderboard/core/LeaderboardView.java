@@ -110,7 +110,7 @@ public final class LeaderboardView implements RowFollower {
     public void enters(int row, long[] words, int at) {
         Ranking ranking = ranking(Score.season(words[at + Score.OWNERS]));
         if (Score.isRankedHere(words[at + Score.REACHED_AT])) {
-            ranking.add(merit(words, at), row);
+            ranking.add(merit(words, at), row, words[at + Score.SECOND], words[at + Score.REACHED_AT]);
             memoryBytes += ranking.growth();
         } else if (Score.isRankedOutside(words[at + Score.REACHED_AT])) {
             ranking.countOutside(1);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * That tree is built on first use.
  */
 final class Ranking {
-    private final Order order;
+    private final NewestLast order;
     private final RankTree all;
     private Optional<RankTree> levels = Optional.empty();
 
@@ -33,8 +33,8 @@ final class Ranking {
     }
 
     Ranking(Order order) {
-        this.order = order;
-        this.all = new RankTree(order);
+        this.order = new NewestLast(order);
+        this.all = new RankTree(this.order);
     }
 
     /** The number of changes. */
@@ -67,20 +67,22 @@ final class Ranking {
         outside += change;
     }
 
-    void add(long score, int member) {
+    /** Adds a member; {@code second} and {@code reachedAt} are the words of its row that break ties. */
+    void add(long score, int member, long second, long reachedAt) {
+        order.enter(member, second, reachedAt);
         changes++;
-        if (member != left || score > leftScore) {
-            long before = member == left ? leftScore : Long.MIN_VALUE;
-            rises.ifPresent(some -> some.add(member, before));
+        if (rises.isPresent() && (member != left || score > leftScore)) {
+            rises.get().add(member, member == left ? leftScore : Long.MIN_VALUE);
         }
         all.add(score, member);
-        levels.ifPresent(firsts -> {
+        if (levels.isPresent()) {
+            RankTree firsts = levels.get();
             int place = all.place(score, member);
             if (isFirst(score, member, place)) {
                 next(member, place).ifPresent(next -> firsts.remove(score, next));
                 firsts.add(score, member);
             }
-        });
+        }
     }
 
     /** Gives a member that is not in the ranking another row number, which is no gain. */
@@ -99,13 +101,14 @@ final class Ranking {
         changes++;
         left = member;
         leftScore = score;
-        levels.ifPresent(firsts -> {
+        if (levels.isPresent()) {
+            RankTree firsts = levels.get();
             int place = all.place(score, member);
             if (isFirst(score, member, place)) {
                 firsts.remove(score, member);
                 next(member, place).ifPresent(next -> firsts.add(score, next));
             }
-        });
+        }
         all.remove(score, member);
     }
 
@@ -169,5 +172,36 @@ final class Ranking {
         }
         int next = all.memberAt(place + 1);
         return order.isLevel(member, next) ? Optional.of(next) : Optional.empty();
+    }
+
+    /**
+     * The same order without reading the other member's row, which is a cache miss, in the usual case: without
+     * sub-scores, the newest score loses every tie.
+     */
+    private static final class NewestLast implements Order {
+        private final Order byRows;
+        private boolean hasSubScores;
+        private long newestReachedAt;
+        private int newest = -1;
+
+        NewestLast(Order byRows) {
+            this.byRows = byRows;
+        }
+
+        void enter(int member, long second, long reachedAt) {
+            hasSubScores |= second != 0;
+            newest = !hasSubScores && reachedAt > newestReachedAt ? member : -1;
+            newestReachedAt = Math.max(newestReachedAt, reachedAt);
+        }
+
+        @Override
+        public boolean isBefore(int member, int other) {
+            return member != newest && (other == newest || byRows.isBefore(member, other));
+        }
+
+        @Override
+        public boolean isLevel(int member, int other) {
+            return byRows.isLevel(member, other);
+        }
     }
 }
