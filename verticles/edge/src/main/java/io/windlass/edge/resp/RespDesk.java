@@ -76,6 +76,12 @@ record RespDesk<S>(Feature<S> feature, String system, Map<String, RespCommand<S>
 
     /** Submits write commands. */
     void submit(List<Read<Verb.Demand<S>>> demands, Consumer<List<Reply>> onReplies) {
+        Optional<PackedWrites<S>> packed = PackedWrites.of(feature, demands);
+        if (packed.isPresent()) {
+            service.callPacked(
+                    feature, packed.get(), () -> onReplies.accept(packed.get().replies()));
+            return;
+        }
         service.submitAll(
                 feature,
                 demands.stream()

@@ -15,6 +15,7 @@ final class RespParser {
     private static final int ARGUMENTS_MAX = 1 << 20;
     private static final int LINE_MAX = 64 * 1_024;
     private static final int WORDS_USUAL = 16;
+    private static final int RECENT_BYTES_MAX = 64;
 
     /** The encoded size of an empty bulk string. */
     private static final int WORD_BYTES_MIN = "$0\r\n\r\n".length();
@@ -22,6 +23,10 @@ final class RespParser {
     private static final byte[] NOTHING = {};
 
     private final Receiver receiver;
+
+    /** The first words of earlier requests. A pipeline repeats its command and key, which are then decoded once. */
+    private final String[] recent = {"", "", ""};
+
     private byte[] bytes = NOTHING;
     private int at;
     private int end;
@@ -114,12 +119,31 @@ final class RespParser {
                 needed = next + (count - 1 - i) * WORD_BYTES_MIN;
                 return false;
             }
-            words.add(new String(bytes, lineEnd + 1, length, StandardCharsets.ISO_8859_1));
+            words.add(word(i, lineEnd + 1, length));
         }
         int length = next - at;
         at = next;
         if (count > 0) {
             receiver.request(words, length);
+        }
+        return true;
+    }
+
+    private String word(int index, int from, int length) {
+        if (index >= recent.length || length > RECENT_BYTES_MAX) {
+            return new String(bytes, from, length, StandardCharsets.ISO_8859_1);
+        }
+        if (recent[index].length() != length || !isAt(recent[index], from)) {
+            recent[index] = new String(bytes, from, length, StandardCharsets.ISO_8859_1);
+        }
+        return recent[index];
+    }
+
+    private boolean isAt(String word, int from) {
+        for (int i = 0; i < word.length(); i++) {
+            if ((byte) word.charAt(i) != bytes[from + i]) {
+                return false;
+            }
         }
         return true;
     }

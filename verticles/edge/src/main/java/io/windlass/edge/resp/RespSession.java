@@ -39,7 +39,7 @@ final class RespSession implements RespParser.Receiver {
     private final Transaction transaction = new Transaction();
     private final Watching watching;
     private final JoinedReplies joined = new JoinedReplies();
-    private final Map<Integer, Long> seen = new TreeMap<>();
+    private final Map<Integer, Position> seen = new TreeMap<>();
 
     /** The run that is being served. */
     private Optional<RespRun<?>> run = Optional.empty();
@@ -225,7 +225,7 @@ final class RespSession implements RespParser.Receiver {
         List<Read<Verb.Demand<S>>> parts = new ArrayList<>(requests.size());
         for (RespRequest request : requests) {
             int before = parts.size();
-            addParts(desk.find(request.name()).orElseThrow(), request, parts);
+            addParts(desk.commands().get(request.name()), request, parts);
             joined.expect(parts.size() - before);
         }
         run = Optional.of(new RespRun<>(desk, scope, parts, this::answered));
@@ -235,7 +235,7 @@ final class RespSession implements RespParser.Receiver {
     private List<RespRequest> take(RespDesk<?> desk, Scope scope) {
         List<RespRequest> requests = new ArrayList<>();
         while (!waiting.isEmpty() && requests.size() < RUN_MAX) {
-            RespCommand<?> next = desk.find(waiting.element().name()).orElse(null);
+            RespCommand<?> next = desk.commands().get(waiting.element().name());
             if (next == null
                     || next.access() != scope
                     || desk.refusal(ownCommands.caller(), waiting.element()).isPresent()) {
@@ -249,8 +249,9 @@ final class RespSession implements RespParser.Receiver {
     /** Adds the parts of a request, or only the first invalid one, so that none is executed. */
     private <S> void addParts(RespCommand<S> command, RespRequest request, List<Read<Verb.Demand<S>>> parts) {
         int before = parts.size();
-        for (List<String> arguments : command.parts(request.arguments())) {
-            Read<Verb.Demand<S>> part = read(command, ownCommands.caller().tenant(), arguments);
+        List<List<String>> split = command.parts(request.arguments());
+        for (int i = 0; i < split.size(); i++) {
+            Read<Verb.Demand<S>> part = read(command, ownCommands.caller().tenant(), split.get(i));
             if (part instanceof Read.Bad) {
                 parts.subList(before, parts.size()).clear();
                 parts.add(part);
@@ -282,13 +283,14 @@ final class RespSession implements RespParser.Receiver {
     }
 
     private void see(List<Position> positions) {
-        positions.forEach(one -> seen.merge(one.partition(), one.sequence(), Math::max));
+        for (int i = 0; i < positions.size(); i++) {
+            Position position = positions.get(i);
+            seen.merge(position.partition(), position, (old, now) -> now.sequence() > old.sequence() ? now : old);
+        }
     }
 
     /** The freshness that gives this client read-your-writes consistency. */
     private Freshness freshness() {
-        List<Position> positions = new ArrayList<>();
-        seen.forEach((partition, sequence) -> positions.add(new Position(partition, sequence)));
-        return new Freshness(Freshness.Consistency.SESSION, positions);
+        return new Freshness(Freshness.Consistency.SESSION, List.copyOf(seen.values()));
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
@@ -58,6 +59,11 @@ final class HeldRuns implements RunService {
             Freshness freshness,
             Consumer<List<Reply>> onReplies) {
         take("ask " + freshness.sequence(1), inquiries, onReplies);
+    }
+
+    @Override
+    public <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone) {
+        throw new AssertionError("no command here is packable");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.PackedCommands;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -24,6 +25,9 @@ public interface RunService extends SharedTable.Source {
      *     in their order
      */
     <S> void submitAll(Feature<S> feature, List<Read<Verb.Intent<S>>> intents, Consumer<List<Reply>> onReplies);
+
+    /** See {@link Service#callPacked}. */
+    <S> void callPacked(Feature<S> feature, PackedCommands<S> packed, Runnable onDone);
 
     /**
      * Answers questions from rows that satisfy {@code freshness}. A slow run is answered in parts:

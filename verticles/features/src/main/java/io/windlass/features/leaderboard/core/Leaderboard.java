@@ -2,8 +2,13 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
+import io.windlass.kernel.rule.NamedRow;
+import io.windlass.kernel.table.Key;
 import io.windlass.kernel.table.NumberedRowType;
+import io.windlass.kernel.table.RowCursor;
 import io.windlass.kernel.table.RowType;
+import io.windlass.kernel.table.Rows;
+import java.util.Optional;
 
 /**
  * The row of a leaderboard.
@@ -176,6 +181,47 @@ public record Leaderboard(
     /** Mixes {@code season} into a player's key. Applying it twice restores the original key. */
     static Id128 member(Id128 player, long season) {
         return new Id128(player.high() ^ Hashes.mix(season), player.low());
+    }
+
+    /**
+     * Finds rows, and decodes one only if its words differ from those found last: consecutive scores are often for the
+     * same leaderboard. Used on the partition's loop.
+     */
+    static final class Finder {
+        private final Rows<NamedRow> names;
+        private final Rows<Leaderboard> rows;
+        private final RowCursor cursor = new RowCursor(ROWS);
+        private final long[] words = new long[ROWS.words()];
+        private Optional<Leaderboard> last = Optional.empty();
+        private Key key = Key.of(0);
+
+        Finder(Rows<NamedRow> names, Rows<Leaderboard> rows) {
+            this.names = names;
+            this.rows = rows;
+        }
+
+        /** The number of the first leaderboard that had this name, or 0. */
+        long firstNumber(Id128 name) {
+            if (key.first() != name.high() || key.second() != name.low()) {
+                key = Key.of(name);
+            }
+            return names.word(key, NamedRow.HANDLE, 0);
+        }
+
+        Optional<Leaderboard> find(long number) {
+            if (!rows.seek(number, cursor)) {
+                return Optional.empty();
+            }
+            boolean isSame = true;
+            for (int i = 0; i < words.length; i++) {
+                isSame &= words[i] == cursor.word(i);
+                words[i] = cursor.word(i);
+            }
+            if (!isSame) {
+                last = Optional.of(ROWS.read(words, 0));
+            }
+            return last;
+        }
     }
 
     private static final int BY_SHIFT = 16;

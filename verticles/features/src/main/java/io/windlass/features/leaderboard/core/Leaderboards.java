@@ -48,7 +48,7 @@ public final class Leaderboards {
             Winners.Unsent.ROWS);
 
     private final Rows<Leaderboard> leaderboards;
-    private final Rows<NamedRow> names;
+    private final Leaderboard.Finder finder;
 
     private final Rows<Season> seasons;
     private final Rows<ClosedSeason> closedSeasons;
@@ -76,7 +76,7 @@ public final class Leaderboards {
     public Leaderboards(TableSource source, SortedSets sets) {
         this.sets = sets;
         this.leaderboards = source.rows(Leaderboard.ROWS);
-        this.names = source.rows(NAMES);
+        this.finder = new Leaderboard.Finder(source.rows(NAMES), leaderboards);
 
         this.seasons = source.rows(Season.ROWS);
         this.closedSeasons = source.rows(ClosedSeason.ROWS);
@@ -106,7 +106,7 @@ public final class Leaderboards {
 
     /** The key of a user on a leaderboard. */
     public static Id128 member(Id128 leaderboard, String user) {
-        byte[] scope = new Sink(2 * Long.BYTES).u128(leaderboard).toBytes();
+        byte[] scope = new Sink(2 * Long.BYTES).u128(leaderboard).array();
         return Hashes.sha256Of128(scope, user.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -146,11 +146,10 @@ public final class Leaderboards {
 
     /** Prefetches a player's score row and event id. The return value is meaningless. */
     long touch(Player player, Optional<CommandId> event) {
-        Optional<NamedRow> found = names.find(Key.of(player.leaderboardName()));
-        if (found.isEmpty()) {
+        long number = finder.firstNumber(player.leaderboardName());
+        if (number == 0) {
             return 0;
         }
-        long number = found.get().handle();
         int flags = Leaderboard.flags(leaderboards.word(number, Leaderboard.RULES));
         if ((flags & Leaderboard.DELETED) != 0) {
             number = lifecycle.newest(number);
@@ -179,7 +178,8 @@ public final class Leaderboards {
 
     /** The leaderboard that has this name now; never a deleted one. */
     public Optional<Leaderboard> find(Id128 name) {
-        Optional<Leaderboard> first = names.find(Key.of(name)).map(row -> leaderboard(row.handle()));
+        long number = finder.firstNumber(name);
+        Optional<Leaderboard> first = number == 0 ? Optional.empty() : finder.find(number);
         return first.isPresent() && first.get().isDeleted()
                 ? Optional.of(leaderboard(lifecycle.newest(first.get().number())))
                         .filter(row -> !row.isDeleted())
@@ -187,7 +187,7 @@ public final class Leaderboards {
     }
 
     public Leaderboard leaderboard(long number) {
-        return leaderboards.find(Key.of(number)).orElseThrow(() -> new Invariant("a leaderboard has no row"));
+        return finder.find(number).orElseThrow(() -> new Invariant("a leaderboard has no row"));
     }
 
     /** The highest number of a leaderboard. Deleted ones keep their numbers. */
@@ -256,6 +256,12 @@ public final class Leaderboards {
         return score(leaderboard.member(player));
     }
 
+    /** The same as a version, which is {@link Held#NOTHING} without a score. */
+    Held held(Leaderboard leaderboard, Player player) {
+        Optional<Score> row = score(leaderboard, player);
+        return row.isPresent() ? row.get().held() : Held.NOTHING;
+    }
+
     /** The row of a member that has a score. */
     Optional<Score> score(Id128 member) {
         return scores.find(Key.of(member)).filter(Score::isRanked);
@@ -314,14 +320,15 @@ public final class Leaderboards {
     /** Stores the scores of {@code event}, opening the leaderboard first if necessary. */
     void put(ScoresPut event, Moment moment) {
         PutScores command = event.cause();
-        Id128 name = name(command.tenant(), command.leaderboard());
+        Id128 name = command.name();
         Optional<Leaderboard> found = find(name);
         if (found.isEmpty()) {
             lifecycle.open(new OpenLeaderboard(command.tenant(), Rules.USUAL, 0, command.leaderboard(), ""), moment);
             found = find(name);
         }
         Leaderboard leaderboard = found.orElseThrow();
-        for (ScoreChange change : event.changes()) {
+        for (int i = 0; i < event.changes().size(); i++) {
+            ScoreChange change = event.changes().get(i);
             Player player = event.player(change);
             Optional<String> user = Optional.of(player.user());
             Id128 member = leaderboard.member(player);

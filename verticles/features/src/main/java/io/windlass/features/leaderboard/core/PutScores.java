@@ -4,7 +4,10 @@ import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -25,8 +28,11 @@ import java.util.Optional;
  * @param entries at least one, and only one with {@link #ADDS}
  */
 @Message(value = PutScores.NUMBER, format = 1)
-public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries) implements MemberChange {
+public record PutScores(int flags, int tenant, String leaderboard, List<Entry> entries)
+        implements MemberChange, PackableCommand<Leaderboards> {
     static final int NUMBER = 0x0204;
+
+    private static final int PACKED_ENTRIES_MAX = 8;
 
     /** {@code NX}: only adds new members. */
     public static final int NEW_ONLY = 1;
@@ -61,7 +67,24 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
     @Override
     public void write(Sink sink) {
         sink.u8(flags).u32(tenant).text(leaderboard).u32(entries.size());
-        entries.forEach(entry -> sink.u64(entry.score()).text(entry.player().user()));
+        for (int i = 0; i < entries.size(); i++) {
+            sink.u64(entries.get(i).score()).text(entries.get(i).player().user());
+        }
+    }
+
+    @Override
+    public boolean isPackable() {
+        return entries.size() <= PACKED_ENTRIES_MAX;
+    }
+
+    @Override
+    public Answer answer(Event<Leaderboards> event) {
+        return ScoreChanges.answer(this, ((ScoresPut) event).result());
+    }
+
+    /** The hashed key of the leaderboard. */
+    Id128 name() {
+        return entries.get(0).player().leaderboardName();
     }
 
     @Override
@@ -71,7 +94,7 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, leaderboard);
+        Id128 name = name();
         if (state.keys().hash(name, moment).isPresent()) {
             return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
@@ -96,7 +119,7 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
         if (changes.isEmpty()) {
             return LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }
-        long season = found.map(Leaderboard::season).orElseGet(state::nextSeason);
+        long season = found.isPresent() ? found.get().season() : state.nextSeason();
         return changes.get().list().isEmpty()
                 ? Outcome.answered(changes.get().answer())
                 : Outcome.logged(new ScoresPut(

@@ -3,7 +3,8 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.features.leaderboard.core.PutScores.Entry;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.protocol.RespCommand;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,11 @@ final class ScoreChanges {
     private final PutScores command;
     private final Leaderboards state;
     private final Optional<Leaderboard> leaderboard;
-    private final Map<Player, ScoreChange> changes = new LinkedHashMap<>();
+    private final List<ScoreChange> changes;
+
+    /** The index of each member's change, for later entries that name the member again. */
+    private final Map<String, Integer> indexes;
+
     private Optional<Points> last = Optional.empty();
     private int added;
     private int changed;
@@ -22,6 +27,8 @@ final class ScoreChanges {
         this.command = command;
         this.state = state;
         this.leaderboard = leaderboard;
+        this.changes = new ArrayList<>(command.entries().size());
+        this.indexes = command.entries().size() == 1 ? Map.of() : new HashMap<>();
     }
 
     /** Computes the changes; empty if a score would overflow. */
@@ -37,7 +44,7 @@ final class ScoreChanges {
 
     /** One change per member whose score changed. */
     List<ScoreChange> list() {
-        return List.copyOf(changes.values());
+        return changes;
     }
 
     /** The number to reply with: the new score for {@code INCR}, otherwise a member count. */
@@ -64,11 +71,11 @@ final class ScoreChanges {
     private boolean add(int number) {
         Entry entry = command.entries().get(number);
         Player player = entry.player();
-        Optional<ScoreChange> earlier = Optional.ofNullable(changes.get(player));
-        Optional<Held> held = earlier.isPresent()
-                ? Optional.empty()
-                : leaderboard.flatMap(row -> state.score(row, player)).map(Score::held);
-        Optional<Points> had = earlier.map(ScoreChange::after).or(() -> held.map(Held::points));
+        int earlier = indexes.getOrDefault(player.user(), -1);
+        Held held = leaderboard.isPresent() ? state.held(leaderboard.get(), player) : Held.NOTHING;
+        Optional<Points> stored = held.isNothing() ? Optional.empty() : Optional.of(held.points());
+        Optional<Points> had =
+                earlier < 0 ? stored : Optional.of(changes.get(earlier).after());
         ScoreReport report = new ScoreReport(command.has(PutScores.ADDS), entry.score(), Optional.empty());
         Optional<Points> after = report.after(Operator.SET, false, had);
         if (after.isEmpty()) {
@@ -79,15 +86,21 @@ final class ScoreChanges {
             added += had.isEmpty() ? 1 : 0;
             if (!after.equals(had)) {
                 changed++;
-                changes.put(
-                        player,
-                        new ScoreChange(
-                                earlier.map(ScoreChange::entry).orElse(number),
-                                earlier.map(ScoreChange::before).or(() -> held).orElse(Held.NOTHING),
-                                after.get()));
+                keep(earlier, number, held, after.get());
             }
         }
         return true;
+    }
+
+    private void keep(int earlier, int number, Held before, Points after) {
+        if (earlier >= 0) {
+            changes.set(earlier, new ScoreChange(changes.get(earlier).entry(), before, after));
+            return;
+        }
+        if (number + 1 < command.entries().size()) {
+            indexes.put(command.entries().get(number).player().user(), changes.size());
+        }
+        changes.add(new ScoreChange(number, before, after));
     }
 
     private boolean isWanted(Optional<Points> before, Points after) {

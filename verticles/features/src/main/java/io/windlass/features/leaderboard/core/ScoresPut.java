@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -8,6 +9,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A {@link PutScores} command changed scores.
@@ -17,9 +19,28 @@ import java.util.Optional;
  * @param cause the command
  * @param changes one per member whose score changed
  */
-@Message(value = 0x0283, format = 1)
+@Message(value = ScoresPut.NUMBER, format = 1)
 record ScoresPut(long result, @Width(4) long season, PutScores cause, List<ScoreChange> changes)
         implements ScoreEvent, RecordEvent<Leaderboards> {
+    static final int NUMBER = 0x0283;
+
+    @Override
+    public int type() {
+        return NUMBER;
+    }
+
+    /** Writes the layout of the components, by which the event is read, without reflection. */
+    @Override
+    public void write(Sink sink) {
+        cause.write(sink.u64(result).u32((int) season));
+        sink.u32(changes.size());
+        for (int i = 0; i < changes.size(); i++) {
+            ScoreChange change = changes.get(i);
+            change.before().write(sink.u32(change.entry()));
+            sink.u64(change.after().first()).u64(change.after().second());
+        }
+    }
+
     @Override
     public void evolve(Leaderboards state, Moment moment) {
         state.put(this, moment);
@@ -28,6 +49,11 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
         return ScoreChanges.answer(cause, result);
+    }
+
+    @Override
+    public void countBusinessEvents(Leaderboards state, Moment moment, Consumer<String> counter) {
+        // A score is no business event.
     }
 
     /** The player that a change is about. */

@@ -146,6 +146,7 @@ public final class SortedSetCommands {
     }
 
     private static Verb.Demand<Leaderboards> intent(PutScores command) {
-        return new Verb.Intent<>(Route.of(command.tenant(), command.leaderboard()), command);
+        return new Verb.Intent<>(
+                new Route(Route.Target.IDS, command.tenant(), List.of(command.leaderboard())), command);
     }
 }

@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.packed.PackableCommand;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.List;
 import java.util.Random;
@@ -26,6 +27,9 @@ final class RespContract {
         Read<Verb.Demand<S>> read = command.read(0, words);
         if (!(read instanceof Read.Good<Verb.Demand<S>> good)) {
             throw new AssertionError(command.name() + " refuses its example: " + read);
+        }
+        if (good.value() instanceof Verb.Intent<S> intent && intent.command() instanceof PackableCommand<S> packable) {
+            assertFalse(packable.isOpening() || packable.isFreeing(), "a packed run is admitted as a whole");
         }
         Answer answer = live.serve(good.value());
         JsonText.of(answer);
