@@ -1,5 +1,6 @@
 package io.windlass.edge.request;
 
+import io.windlass.kernel.format.FormatFeature;
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Caller;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -48,11 +49,13 @@ public final class SingleRequests<S> {
      *
      * @param key its {@code Idempotency-Key}
      * @param onReply must not throw
+     * @param generalPath runs in its place if the partition's format has to be raised first
      */
-    public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply) {
+public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply, Runnable generalPath) {
+Consumer<Reply> receiver = reply -> { if (FormatFeature.TOO_NEW.equals(reply.answer())) { generalPath.run(); } else { onReply.accept(reply); } };
         return item.service().hasOnePartition(item.feature())
                 && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
-                        .offer(body, key, onReply);
+                        .offer(body, key, receiver);
     }
 
     /** The requests of one principal. */

@@ -66,14 +66,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         return handler.singles().isPresent()
                 && new Conditions(request, sender).parameters().isEmpty()
                 && caller.orElseThrow().isValid()
-                && handler.singles().get().offer(caller.get(), bytes, header(), reply -> {
-                    // The general path raises the format of a partition that is behind.
-                    if (FormatFeature.TOO_NEW.equals(reply.answer())) {
-                        serve(bytes);
-                    } else {
-                        accept(reply);
-                    }
-                });
+                && handler.singles().get().offer(caller.get(), bytes, header(), this, () -> serve(bytes));
     }
 
     @Override

@@ -34,7 +34,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+
 
 /**
  * The transfers of a JSON batch, which name accounts by id: words, and a {@linkplain LocalTransfer tail} for texts. A
@@ -321,14 +321,7 @@ final class WrittenTransfers implements PackedItems<Wallets>, PlannedCommands<Wa
     }
 
     private Transfer transfer(int index) {
-        Transfer plain = withoutNote(index);
-        int start = tailStart(index);
-        if (start == tailEnd(index) || (tails.array()[start] & Transfer.NOTED) == 0) {
-            return plain;
-        }
-        Source tail = new Source(tails.array());
-        tail.position(start);
-        return Transfer.read(tail, (any, id) -> id.equals(plain.from().text()) ? plain.from() : plain.to());
+        return LocalTransfer.withNote(withoutNote(index), tails.array(), tailStart(index), tailEnd(index));
     }
 
     private Transfer withoutNote(int index) {
