@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.query.Watcher;
@@ -221,6 +222,11 @@ public sealed interface Verb<S> {
 
         /** The answer once all partitions have been asked; empty if there is another round. */
         Optional<Answer> answer();
+
+        /** Selects the same rows from new events, if the answer is a page that a stream can continue. */
+        default Optional<EventFilter<S>> filter() {
+            return Optional.empty();
+        }
     }
 
     /**

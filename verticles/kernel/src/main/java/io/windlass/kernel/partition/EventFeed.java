@@ -1,5 +1,9 @@
 package io.windlass.kernel.partition;
 
+import io.windlass.base.wire.Source;
+import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.ports.Consensus;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.ArrayList;
@@ -12,10 +16,12 @@ import java.util.function.Consumer;
  */
 public final class EventFeed {
     private final int partition;
+    private final FeatureStates hosts;
     private final EventLookup lookup;
     private final Callbacks callbacks;
 
-    EventFeed(int partition, EventLookup lookup, Callbacks callbacks) {
+    EventFeed(int partition, FeatureStates hosts, EventLookup lookup, Callbacks callbacks) {
+        this.hosts = hosts;
         this.partition = partition;
         this.lookup = lookup;
         this.callbacks = callbacks;
@@ -63,6 +69,36 @@ public final class EventFeed {
         } catch (RuntimeException | Error e) {
             callbacks.observer().requestFailed(e);
             return List.of();
+        }
+    }
+
+    public Decoder decoder() {
+        return new Decoder();
+    }
+
+    /** Decodes frames on one other thread. It reads no rows. */
+    public final class Decoder {
+        private final EventCodec codec = new EventCodec(hosts.all());
+
+        private Decoder() {}
+
+        /** As {@link Service.Tail#read}. */
+        public <S> int read(
+                Feature<S> feature,
+                Consensus.Proposal frame,
+                long sequence,
+                int max,
+                Consumer<LoggedEvents.Logged<S>> reader) {
+            Hosted<S> hosted = hosts.of(feature);
+            Source source = Source.sharing(frame.bytes());
+            int skipped = (int) (sequence - frame.firstSequence());
+            codec.skip(source, skipped);
+            int count = Math.min(max, frame.count() - skipped);
+            for (int i = 0; i < count; i++) {
+                Moment moment = new Moment(partition, sequence + i, frame.timeNanos());
+                FeatureStates.logged(hosted, codec.readShown(source), moment).ifPresent(reader);
+            }
+            return count;
         }
     }
 }

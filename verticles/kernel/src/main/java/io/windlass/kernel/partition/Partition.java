@@ -172,7 +172,7 @@ public final class Partition implements Consensus.Listener {
 
     /** The committed events, one after the other. */
     public EventFeed events() {
-        return new EventFeed(number, lookup, callbacks);
+        return new EventFeed(number, hosts, lookup, callbacks);
     }
 
     /** Removes and returns the runs of the frames that it has decided and committed. */

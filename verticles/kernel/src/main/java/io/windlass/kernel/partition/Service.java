@@ -8,6 +8,8 @@ import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Uploads;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.packed.PackedCommands;
+import io.windlass.kernel.ports.MemoryPool;
+import io.windlass.kernel.query.LoggedEvents;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -80,4 +82,39 @@ public interface Service extends Published {
      * shedding requests before parsing them; may be called on any thread.
      */
     boolean isFull(Feature<?> feature);
+
+    /** The ends of the logs of a feature's partitions, by ascending number; none before they are served. */
+    default List<Tail> tails(Feature<?> feature) {
+        return List.of();
+    }
+
+    /** The newest committed frames of this node's replica, without gaps, for one reader. Any thread. */
+    interface Tail {
+        int partition();
+
+        /** Keeps new frames as far as {@code memory} allows, and runs {@code onChange} on the partition's loop. */
+        void open(MemoryPool memory, Runnable onChange);
+
+        /** Drops the frames, and keeps no more. */
+        void close();
+
+        /** The sequence after which it has all events; {@link Long#MAX_VALUE} without a readable replica. */
+        long start();
+
+        /** The time of an event; {@link Long#MAX_VALUE} if it is not here. */
+        long timeNanos(long sequence);
+
+        /**
+         * Decodes up to {@code max} events of one frame from {@code sequence} on, and passes on those of the feature.
+         *
+         * @return the number of decoded events; 0 if the first is not here
+         */
+        <S> int read(Feature<S> feature, long sequence, int max, Consumer<LoggedEvents.Logged<S>> reader);
+
+        /** Drops the frames that end at or before {@code sequence}. */
+        void trim(long sequence);
+
+        /** Calls {@code reader} with the committed rows on the partition's loop, or with empty on any thread. */
+        <S> void withState(Feature<S> feature, Consumer<Optional<S>> reader);
+    }
 }

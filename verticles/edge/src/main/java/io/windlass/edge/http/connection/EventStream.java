@@ -1,5 +1,6 @@
 package io.windlass.edge.http.connection;
 
+import io.netty.buffer.Unpooled;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.vertx.core.Vertx;
@@ -8,6 +9,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.LargeReply;
@@ -92,17 +94,25 @@ public final class EventStream implements PushConnection {
     public void flush() {
         Buffer events = waiting;
         waiting = Buffer.buffer(0);
-        write(events);
+        write(events, () -> {});
     }
 
-    /** Writes events that {@link #render} has made. */
-    public void write(Buffer events) {
-        if (!isClosed && events.length() > 0) {
-            int bytes = events.length();
+    /** Writes events without copying them; the array is in use until {@code onWritten} runs. */
+    public void write(byte[] events, int length, Runnable onWritten) {
+        write(BufferInternal.buffer(Unpooled.wrappedBuffer(events, 0, length)), onWritten);
+    }
+
+    /** Writes events that {@link #render} has made, and runs {@code onWritten} if the socket takes them. */
+    public void write(Buffer events, Runnable onWritten) {
+        int bytes = events.length();
+        if (bytes == 0) {
+            onWritten.run();
+        } else if (!isClosed) {
             unwrittenBytes += bytes;
             response.write(events).onSuccess(written -> {
                 unwrittenBytes -= bytes;
                 drained();
+                onWritten.run();
             });
         }
     }

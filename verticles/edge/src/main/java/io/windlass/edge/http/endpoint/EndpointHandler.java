@@ -12,6 +12,7 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.SingleRequests;
+import io.windlass.edge.stream.StreamThreads;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
@@ -40,6 +41,7 @@ public record EndpointHandler<S>(
         BodyLimit body,
         HeavyWork heavy,
         MemoryPool replies,
+        StreamThreads streams,
         Optional<ListedRows.Shape> rows,
         boolean isTagged,
         Optional<SingleRequests<S>> singles)
@@ -54,6 +56,7 @@ public record EndpointHandler<S>(
                 new BodyLimit(max, shared.bodies(feature)),
                 heavy,
                 shared.replies(feature),
+                shared.streams(),
                 ListedRows.Shape.of(endpoint),
                 Preconditions.isTagged(endpoint, feature.endpoints()),
                 SingleRequests.of(feature, endpoint, service));

@@ -4,6 +4,7 @@ import io.windlass.edge.access.Caller;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import java.util.Arrays;
@@ -52,7 +53,7 @@ public record ListPages(
      * loop.
      */
     public void ask(String query, Receiver receiver, Consumer<Problem> onTrouble) {
-        call.serve(caller, call.reader().read(caller.principal(), path, query, NO_BODY, seen), reply -> {
+        call.serve(caller, read(query), reply -> {
                     if (reply.answer() instanceof Answer.Accepted accepted) {
                         receiver.page(ListedRows.of(shape, accepted.document()), reply);
                     } else {
@@ -79,13 +80,12 @@ public record ListPages(
                 .collect(Collectors.joining());
     }
 
-    /**
-     * Gets the events after a page that this caller has received. The page has the default length,
-     * so that the loop serves other requests in between.
-     */
-    public void follow(String query, ListedRows last, Consumer<ListedRows> onPage, Consumer<Problem> onTrouble) {
-        String next = behind(without(query, LIMIT + "="), last.cut());
-        boolean isBusy = last.rows().size() >= Followers.ROWS_MIN;
-        Followers.here().ask(this, next, isBusy, onPage, onTrouble);
+    /** Like {@link #behind}, for a page of the default length, so that the loop serves other requests in between. */
+    static String following(String query, String cut) {
+        return behind(without(query, LIMIT + "="), cut);
+    }
+
+    Read<Request> read(String query) {
+        return call.reader().read(caller.principal(), path, query, NO_BODY, seen);
     }
 }

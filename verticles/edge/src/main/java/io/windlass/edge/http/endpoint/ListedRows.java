@@ -1,14 +1,10 @@
 package io.windlass.edge.http.endpoint;
 
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.windlass.edge.http.handler.HeavyWork;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Result;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +20,6 @@ public final class ListedRows implements PartialWriter {
     private final String list;
     private List<? extends Document> rows = List.of();
     private final Map<String, String> texts = new HashMap<>();
-
-    private final Map<RowFormat, Future<Buffer>> rendered = new EnumMap<>(RowFormat.class);
 
     private ListedRows(String list) {
         this.list = list;
@@ -69,12 +63,6 @@ public final class ListedRows implements PartialWriter {
     /** The cut at which the events of the page end. */
     public String cut() {
         return texts.get(CUT);
-    }
-
-    /** All rows in a format; rendered once, since followers share the page. */
-    Future<Buffer> in(RowFormat format, Shape shape, HeavyWork heavy) {
-        int bytes = rows.size() * RowFormat.USUAL_ROW_BYTES;
-        return rendered.computeIfAbsent(format, any -> heavy.run(bytes, () -> format.rows(shape, rows)));
     }
 
     public List<? extends Document> rows() {

@@ -4,11 +4,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.windlass.base.wire.Sink;
 import io.windlass.edge.http.connection.EventStream;
 import io.windlass.edge.http.handler.BodyCollector;
 import io.windlass.edge.http.handler.HttpGate;
 import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.partition.Reply;
@@ -16,7 +18,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Streams the rows of all pages of a list, with back-pressure. A request with a {@code limit} gets
@@ -35,8 +36,7 @@ final class RowExchange {
     private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final long startNanos;
-    private final PollBackoff pauses = new PollBackoff();
-    private Optional<EventStream> events = Optional.empty();
+    private Runnable onGone = () -> {};
     private Runnable onDrain = () -> {};
     private boolean isOnePage;
     private boolean hasBegun;
@@ -65,8 +65,8 @@ final class RowExchange {
             refuse(refusal.get());
             return;
         }
-        response.exceptionHandler(trouble -> isGone = true);
-        response.closeHandler(gone -> isGone = true);
+        response.exceptionHandler(trouble -> gone());
+        response.closeHandler(closed -> gone());
         ListPages pages = new ListPages(
                 handler.call(),
                 shape,
@@ -74,8 +74,19 @@ final class RowExchange {
                 path,
                 Optional.ofNullable(request.headers().get(Responder.POSITION)));
         String query = firstQuery();
-        isOnePage = format != RowFormat.EVENTS && ListPages.hasLimit(query);
-        ask(pages, isOnePage ? query : pages.inLongPages(query));
+        if (format == RowFormat.EVENTS) {
+            EventFollower<?> follower = new EventFollower<>(handler, pages, pages.inLongPages(query), new ServerSent());
+            onGone = follower::end;
+            follower.begin();
+        } else {
+            isOnePage = ListPages.hasLimit(query);
+            ask(pages, isOnePage ? query : pages.inLongPages(query));
+        }
+    }
+
+    private void gone() {
+        isGone = true;
+        onGone.run();
     }
 
     /**
@@ -114,40 +125,15 @@ final class RowExchange {
         if (!hasBegun) {
             begin(reply, next.filter(any -> isOnePage));
         }
-        if (format == RowFormat.EVENTS) {
-            follow(pages, query, page);
-        } else if (next.isEmpty() || isOnePage) {
+        if (next.isEmpty() || isOnePage) {
             writeRows(page);
             response.end(format.tail());
             handler.meter().answered(200, startNanos);
         } else {
             writeRows(page);
             Runnable more = () -> Responder.attempt(response, () -> ask(pages, next.get()));
-            whenWritable(() -> Followers.here().later(more));
+            whenWritable(() -> PageTurns.here().later(more));
         }
-    }
-
-    /** Sends a page of server-sent events, and asks for the events after it. */
-    private void follow(ListPages pages, String query, ListedRows page) {
-        if (isGone) {
-            return;
-        }
-        pauses.polled(page.rows().size());
-        page.in(format, shape, handler.heavy().of(Priority.NORMAL))
-                .onSuccess(text -> Responder.attempt(response, () -> follow(pages, query, page, text)))
-                .onFailure(this::abort);
-    }
-
-    private void abort(Throwable bug) {
-        InternalErrors.HTTP.add(bug);
-        refuse(Problem.FAILED);
-    }
-
-    private void follow(ListPages pages, String query, ListedRows page, Buffer text) {
-        events.orElseThrow().write(text);
-        Consumer<ListedRows> onPage = next -> Responder.attempt(response, () -> follow(pages, query, next));
-        Runnable more = () -> pages.follow(query, page, onPage, this::refuse);
-        whenWritable(page.cursor().isPresent() ? more : () -> pauses.after(more));
     }
 
     private void writeRows(ListedRows page) {
@@ -170,12 +156,7 @@ final class RowExchange {
             response.headers().add(Responder.POSITION, reply.position());
         }
         next.ifPresent(query -> response.putHeader("Link", "<" + request.path() + "?" + query + ">; rel=\"next\""));
-        if (format == RowFormat.EVENTS) {
-            EventStream stream = new EventStream(request);
-            events = Optional.of(stream);
-            stream.begin(this::drained, () -> isGone = true);
-            stream.heartbeat();
-        } else {
+        if (format != RowFormat.EVENTS) {
             response.setChunked(true)
                     .putHeader(HttpHeaders.CONTENT_TYPE, format.mediaType())
                     .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
@@ -185,7 +166,7 @@ final class RowExchange {
     }
 
     private void whenWritable(Runnable action) {
-        if (events.map(EventStream::isFull).orElseGet(response::writeQueueFull)) {
+        if (response.writeQueueFull()) {
             onDrain = action;
         } else {
             action.run();
@@ -196,5 +177,56 @@ final class RowExchange {
         Runnable action = onDrain;
         onDrain = () -> {};
         Responder.attempt(response, action);
+    }
+
+    /** Server-sent events, which begin with the first page. */
+    private final class ServerSent implements EventFollower.Output {
+        private Optional<EventStream> events = Optional.empty();
+
+        @Override
+        public boolean isServerSent() {
+            return true;
+        }
+
+        @Override
+        public void page(ListedRows page, Reply reply, Runnable then) {
+            if (response.closed()) {
+                gone();
+                return;
+            }
+            if (events.isEmpty()) {
+                begin(reply, Optional.empty());
+                events = Optional.of(new EventStream(request));
+                events.get().begin(() -> {}, RowExchange.this::gone);
+                events.get().heartbeat();
+            }
+            handler.heavy()
+                    .of(Priority.NORMAL)
+                    .run(page.rows().size() * RowFormat.USUAL_ROW_BYTES, () -> format.rows(shape, page.rows()))
+                    .onSuccess(text -> Responder.attempt(
+                            response, () -> events.orElseThrow().write(text, then)))
+                    .onFailure(bug -> {
+                        InternalErrors.HTTP.add(bug);
+                        refuse(Problem.FAILED);
+                    });
+        }
+
+        @Override
+        public void rows(Sink rows, Runnable then) {
+            events.orElseThrow().write(rows.array(), rows.length(), then);
+        }
+
+        @Override
+        public boolean retries(Problem problem) {
+            return false;
+        }
+
+        @Override
+        public void fail(Problem problem) {
+            if (problem.equals(Gate.ENDED)) {
+                events.ifPresent(EventStream::fail);
+            }
+            refuse(problem);
+        }
     }
 }

@@ -5,6 +5,7 @@
  * <pre>
  *   EndpointHandler --> Exchange: body -- RequestReader --> Service --> reply as JSON
  *        \--------> RowExchange: page after page, each row in its RowFormat
+ *                        \--> EventFollower: pages until it has caught up, then pushed rows
  * </pre>
  */
 package io.windlass.edge.http.endpoint;

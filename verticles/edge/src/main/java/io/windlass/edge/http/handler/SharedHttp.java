@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.listener.OpenConnections;
+import io.windlass.edge.stream.StreamThreads;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.Priority;
 import io.windlass.kernel.ports.MemoryPool;
@@ -32,6 +33,7 @@ public record SharedHttp(
         MemoryPool allBodies,
         MemoryPool replies,
         MemoryPool allReplies,
+        StreamThreads streams,
         List<DescribedHandler> more) {
     /** The largest batch of transfers. */
     private static final long RESERVE_MIN = 4 << 20;
@@ -62,6 +64,7 @@ public record SharedHttp(
                 bodies,
                 unbounded,
                 unbounded,
+                new StreamThreads(),
                 List.of());
     }
 
@@ -70,7 +73,16 @@ public record SharedHttp(
         List<DescribedHandler> all = new ArrayList<>(more);
         all.addAll(handlers);
         return new SharedHttp(
-                registry, meters, callers, connections, bodies, allBodies, replies, allReplies, List.copyOf(all));
+                registry,
+                meters,
+                callers,
+                connections,
+                bodies,
+                allBodies,
+                replies,
+                allReplies,
+                streams,
+                List.copyOf(all));
     }
 
     /** The memory for the bodies of a feature's requests. */
@@ -82,7 +94,7 @@ public record SharedHttp(
      * Returns a copy that counts large replies in {@code others}, and the wallet's in {@code all}.
      */
     public SharedHttp withReplies(MemoryPool others, MemoryPool all) {
-        return new SharedHttp(registry, meters, callers, connections, bodies, allBodies, others, all, more);
+        return new SharedHttp(registry, meters, callers, connections, bodies, allBodies, others, all, streams, more);
     }
 
     /** The memory for a feature's large replies. */

@@ -39,6 +39,11 @@ final class StreamService {
         one.attempt(() -> read(bytes, events, one));
     }
 
+    /** Ends the subscriptions of a client that has gone. */
+    void end() {
+        subscriptions.end();
+    }
+
     private static OneAnswer<StreamAnswer> answer(Optional<String> id, Consumer<StreamAnswer> onAnswer) {
         return new OneAnswer<>(InternalErrors.HTTP, () -> StreamAnswer.failed(id), onAnswer);
     }

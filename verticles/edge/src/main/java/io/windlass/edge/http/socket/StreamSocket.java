@@ -8,6 +8,8 @@ import io.windlass.kernel.answer.Document;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 /**
  * One WebSocket: many requests in flight, answered as they are done, in any order.
@@ -22,6 +24,7 @@ final class StreamSocket implements Subscriptions.Outlet {
     private final StreamService service;
     private final StreamLimits limits;
     private final Vertx vertx;
+    private final Queue<Runnable> awaitingRoom = new ArrayDeque<>();
     private int inFlight;
     private boolean isPaused;
     private long slowTimer = NO_TIMER;
@@ -34,7 +37,10 @@ final class StreamSocket implements Subscriptions.Outlet {
     }
 
     void begin() {
-        socket.begin(this::applyBackPressure, this::stopTimer);
+        socket.begin(this::drained, () -> {
+            stopTimer();
+            service.end();
+        });
         socket.read(limits.messageBytes(), this::message);
     }
 
@@ -65,13 +71,22 @@ final class StreamSocket implements Subscriptions.Outlet {
     }
 
     @Override
-    public boolean isFull() {
-        return socket.isFull();
+    public void send(byte[] head, byte[] tail) {
+        socket.send(head, tail);
     }
 
     @Override
-    public boolean isClosed() {
-        return socket.isClosed();
+    public void flush(Runnable then) {
+        socket.flush();
+        awaitingRoom.add(then);
+        drained();
+    }
+
+    private void drained() {
+        while (!socket.isFull() && !awaitingRoom.isEmpty()) {
+            awaitingRoom.remove().run();
+        }
+        applyBackPressure();
     }
 
     private static byte[] text(StreamAnswer answer) {

@@ -2,9 +2,8 @@ package io.windlass.edge.http.socket;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.http.endpoint.EndpointHandler;
+import io.windlass.edge.http.endpoint.EventFollower;
 import io.windlass.edge.http.endpoint.ListPages;
-import io.windlass.edge.http.endpoint.ListedRows;
-import io.windlass.edge.http.endpoint.PollBackoff;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.PathTrie;
 import io.windlass.edge.request.Gate;
@@ -38,22 +37,21 @@ final class Subscriptions {
     private static final String PATH = "/v1/events";
     private static final List<String> MEMBERS = List.of("op", "id", "features", "from", "types", "account_id");
     private static final int COUNT_MAX = 16;
-    private static final int UNAVAILABLE = 503;
 
     private final PathTrie<HttpHandler> handlers;
     private final Caller caller;
-    private final Map<String, Subscription> open = new HashMap<>();
+    private final Map<String, EventFollower<?>> open = new HashMap<>();
 
     /** The output side of the connection. */
     interface Outlet {
         /** Sends a message; nothing happens if the client has gone. */
         void send(Document message);
 
-        /** Whether the write queue is full. */
-        boolean isFull();
+        /** Buffers the message that consists of {@code head} and {@code tail}. */
+        void send(byte[] head, byte[] tail);
 
-        /** Whether the client has disconnected. */
-        boolean isClosed();
+        /** Writes the buffered messages, and runs {@code then} once the write queue has room. */
+        void flush(Runnable then);
     }
 
     Subscriptions(PathTrie<HttpHandler> handlers, Caller caller) {
@@ -75,7 +73,7 @@ final class Subscriptions {
             return unknown.map(name -> Problem.of(RequestReader.unknownField(name)));
         }
         if (UNSUBSCRIBE.equals(message.get("op"))) {
-            Optional.ofNullable(open.remove(id)).ifPresent(Subscription::end);
+            Optional.ofNullable(open.remove(id)).ifPresent(EventFollower::end);
             return Optional.empty();
         }
         if (open.containsKey(id) || open.size() == COUNT_MAX) {
@@ -101,10 +99,17 @@ final class Subscriptions {
         }
         ListPages pages =
                 new ListPages(handler.call(), handler.rows().orElseThrow(), caller, List.of(), Optional.empty());
-        Subscription subscription = new Subscription(id, pages, outlet);
-        open.put(id, subscription);
-        subscription.next(query);
+        EventFollower<?> follower =
+                new EventFollower<>(handler, pages, query, new SubscriptionOutput(id, outlet, () -> open.remove(id)));
+        open.put(id, follower);
+        follower.begin();
         return Optional.empty();
+    }
+
+    /** Ends all subscriptions, because the client has gone. */
+    void end() {
+        open.values().forEach(EventFollower::end);
+        open.clear();
     }
 
     private static Optional<Problem> invalid(String field, String detail) {
@@ -117,71 +122,5 @@ final class Subscriptions {
             value = String.join(",", items.stream().map(String::valueOf).toList());
         }
         return value == null ? "" : name + "=" + URLEncoder.encode(value.toString(), StandardCharsets.UTF_8) + "&";
-    }
-
-    private final class Subscription {
-        private final String id;
-        private final ListPages pages;
-        private final Outlet outlet;
-        private final PollBackoff pauses = new PollBackoff();
-        private Optional<ListedRows> last = Optional.empty();
-        private boolean hasEnded;
-
-        Subscription(String id, ListPages pages, Outlet outlet) {
-            this.id = id;
-            this.pages = pages;
-            this.outlet = outlet;
-        }
-
-        void end() {
-            hasEnded = true;
-        }
-
-        void next(String query) {
-            if (hasEnded || outlet.isClosed()) {
-                return;
-            }
-            if (outlet.isFull()) {
-                pauses.polled(0);
-                pauses.after(() -> next(query));
-                return;
-            }
-            if (last.isPresent()) {
-                pages.follow(query, last.get(), page -> send(query, page), problem -> fail(query, problem));
-            } else {
-                pages.ask(query, (page, reply) -> send(query, page), problem -> fail(query, problem));
-            }
-        }
-
-        private void send(String query, ListedRows page) {
-            if (hasEnded) {
-                return;
-            }
-            for (Document row : page.rows()) {
-                outlet.send(out -> {
-                    out.text("op", "event");
-                    out.text("id", id);
-                    row.write(out);
-                });
-            }
-            last = Optional.of(page);
-            pauses.polled(page.rows().size());
-            if (page.cursor().isPresent()) {
-                next(query);
-            } else {
-                pauses.after(() -> next(query));
-            }
-        }
-
-        /** Retries with backoff after a 503; any other problem ends the subscription. */
-        private void fail(String query, Problem problem) {
-            if (problem.status() == UNAVAILABLE) {
-                pauses.polled(0);
-                pauses.after(() -> next(query));
-            } else {
-                open.remove(id);
-                outlet.send(StreamAnswer.reply(id, problem));
-            }
-        }
     }
 }

@@ -60,6 +60,7 @@ final class PartitionRun {
     record Lasting(
             KnownLeader leadership,
             ReadGate gate,
+            FrameRing ring,
             Watches watches,
             Wakeups wakeups,
             PartitionObserver observer,
@@ -91,6 +92,8 @@ final class PartitionRun {
                 settings.raft().nodes().size() == 1,
                 lasting.leadership(),
                 lasting.gate(),
+                lasting.ring(),
+                () -> lasting.ring().recovered(partition()),
                 () -> committed(lasting),
                 () -> lasting.wakeups().lead(partition()));
         exporters = exporters(machine, settings, lasting.leadership());

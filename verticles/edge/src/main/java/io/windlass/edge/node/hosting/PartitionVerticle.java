@@ -31,6 +31,7 @@ public final class PartitionVerticle extends VerticleBase {
     private final PartitionSettings settings;
     private final List<Runnable> onLocalChange = new CopyOnWriteArrayList<>();
     private final KnownLeader leadership;
+    private final FrameRing ring = new FrameRing(this);
     private ReadGate gate;
     private Wakeups wakeups;
     private DueCommands due;
@@ -160,7 +161,13 @@ public final class PartitionVerticle extends VerticleBase {
                 own.settings(),
                 new PartitionRun.Loops(new ContextLoop(context), own.raft(), own.reader(), own.history()),
                 new PartitionRun.Lasting(
-                        leadership, gate, watches, wakeups, own.observer(), partition -> onCommit.accept(partition)),
+                        leadership,
+                        gate,
+                        ring,
+                        watches,
+                        wakeups,
+                        own.observer(),
+                        partition -> onCommit.accept(partition)),
                 own.member());
         run = Optional.of(next);
         hasReplica = true;
@@ -290,5 +297,10 @@ public final class PartitionVerticle extends VerticleBase {
     /** Queues a task for the replica; false if there is none or its mailbox is full. Any thread. */
     public boolean send(PartitionTask errand) {
         return hasReplica && mailbox.offer(errand);
+    }
+
+    /** The newest frames, for streams. Any thread. */
+    public FrameRing ring() {
+        return ring;
     }
 }

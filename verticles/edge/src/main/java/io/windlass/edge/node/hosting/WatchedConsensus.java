@@ -13,6 +13,8 @@ final class WatchedConsensus extends DelegatingConsensus {
     private final boolean isAlone;
     private final KnownLeader leadership;
     private final ReadGate gate;
+    private final FrameRing ring;
+    private final Runnable onRecovered;
     private final Runnable onCommit;
     private final Runnable onLeading;
     private final OpenQuestions questions = new OpenQuestions();
@@ -29,6 +31,8 @@ final class WatchedConsensus extends DelegatingConsensus {
             boolean isAlone,
             KnownLeader leadership,
             ReadGate gate,
+            FrameRing ring,
+            Runnable onRecovered,
             Runnable onCommit,
             Runnable onLeading) {
         super(consensus);
@@ -37,6 +41,8 @@ final class WatchedConsensus extends DelegatingConsensus {
         this.onLeading = onLeading;
         this.leadership = leadership;
         this.gate = gate;
+        this.ring = ring;
+        this.onRecovered = onRecovered;
     }
 
     /** Whether recovery has completed and the member has not stopped. */
@@ -77,6 +83,9 @@ final class WatchedConsensus extends DelegatingConsensus {
     }
 
     private void end() {
+        if (isRecovered) {
+            ring.ended();
+        }
         isRecovered = false;
         leadership.elsewhere(Optional.empty());
         questions.end();
@@ -90,6 +99,9 @@ final class WatchedConsensus extends DelegatingConsensus {
         @Override
         public void committed(int term, Proposal events, FrameLocation place) {
             super.committed(term, events, place);
+            if (isRecovered) {
+                ring.committed(events);
+            }
             gate.committed(events.firstSequence() + events.count() - 1);
             onCommit.run();
         }
@@ -98,6 +110,7 @@ final class WatchedConsensus extends DelegatingConsensus {
         public void recovered() {
             super.recovered();
             isRecovered = true;
+            onRecovered.run();
             onCommit.run();
         }
 

@@ -321,6 +321,11 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
+    public List<Tail> tails(Feature<?> feature) {
+        return groups.of(feature).stream().<Tail>map(PartitionVerticle::ring).toList();
+    }
+
+    @Override
     public Relays uploads() {
         return relays;
     }

@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
@@ -72,6 +73,11 @@ public final class EventPage implements Verb.Gathering<Wallets> {
         default Search search() {
             return Search.ALL;
         }
+
+        /** See {@link Verb.Gathering#filter}. */
+        default Optional<EventFilter<Wallets>> filter(int tenant) {
+            return Optional.empty();
+        }
     }
 
     public EventPage(int tenant, EventCursor place, int limit, Form form) {
@@ -79,6 +85,11 @@ public final class EventPage implements Verb.Gathering<Wallets> {
         this.place = place;
         this.limit = limit;
         this.form = form;
+    }
+
+    @Override
+    public Optional<EventFilter<Wallets>> filter() {
+        return form.filter(tenant);
     }
 
     @Override

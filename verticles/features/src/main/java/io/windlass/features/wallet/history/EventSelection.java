@@ -2,6 +2,7 @@ package io.windlass.features.wallet.history;
 
 import io.windlass.features.wallet.ledger.EventNames;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.BusinessEvent;
 import io.windlass.kernel.rule.MessageType;
@@ -51,6 +52,11 @@ public record EventSelection(Set<Integer> logged, Set<String> business) {
         @Override
         public List<EventRow> rows(LoggedEvents.Logged<Wallets> event, Wallets state) {
             return wanted.rows(event, account, state);
+        }
+
+        @Override
+        public Optional<EventFilter<Wallets>> filter(int tenant) {
+            return Optional.of(new StreamFilter(tenant, account.orElse(EventFilter.EVERYTHING), wanted));
         }
     }
 
