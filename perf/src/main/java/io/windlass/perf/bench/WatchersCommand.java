@@ -42,7 +42,7 @@ final class WatchersCommand implements Callable<Integer> {
     private TargetOption target;
 
     @Option(names = "--all", paramLabel = "N", description = "watchers of everything (${DEFAULT-VALUE})")
-    private int all = 10;
+    private int all = 2;
 
     @Option(names = "--single", paramLabel = "N", description = "of one account each (${DEFAULT-VALUE})")
     private int single = 1_000;

@@ -64,8 +64,12 @@ public final class Watchers implements AutoCloseable {
     private void readAll() {
         try (selector) {
             while (!isClosed) {
+                long before = bytes.get();
                 selector.selectNow(this::read);
-                LockSupport.parkNanos(REST_NANOS);
+                // Resting after a full buffer would limit a stream to about 100 MB a second.
+                if (bytes.get() - before < buffer.capacity()) {
+                    LockSupport.parkNanos(REST_NANOS);
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
