@@ -134,6 +134,8 @@ class PushedEventsIT {
         http.post("/v1/accounts/dee/freeze", NoReplicaIT.json("{'direction':'both','reason':'test'}"))
                 .expect(200);
         http.post("/v1/accounts/dee/unfreeze", "{}").expect(200);
+        // These two share one of three partitions, in both tenants.
+        post(http, "/v1/transfers", leg("bob", "dee", "1")).expect(200);
         for (String to : ACCOUNTS.subList(1, ACCOUNTS.size())) {
             String hold = "/v1/holds/t" + ids;
             assertTrue(post(http, "/v1/holds", leg("ann", to, "5")).status() < 300);
