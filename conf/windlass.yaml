@@ -176,12 +176,18 @@ groups:
     partitions: 1   # partitions for wallet, payments and hotels; fixed at the first start
     pinning: auto   # on: the event loop of each of them is bound to one processor; off; auto: on with two
                     # processors for each of them and two more
+    writes: direct  # how its logs are written, all equally durable. direct: past the page cache; buffered:
+                    # through it; mapped: through a memory mapping
   live:
     partitions: 1   # partitions for leaderboards, each in one partition; fixed when the first one is created
     days: auto      # retention of the log; 0: unlimited. auto: 30, but unlimited in a data directory
                     # that an earlier version created
+    writes: direct  # direct, buffered or mapped, as groups.money.writes
   queue:
     partitions: 1   # logs of the message queue, over which topics spread; fixed at first use
+    writes: buffered  # buffered or mapped keep messages in the page cache for consumers; direct does not
+  metrics:
+    writes: direct  # direct, buffered or mapped, for the log of alerts and rules
 
 inbox:
   commands: 32768   # maximum commands in flight in each partition; above it 503 with Retry-After

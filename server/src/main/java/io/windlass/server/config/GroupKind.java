@@ -67,4 +67,13 @@ public enum GroupKind {
     Optional<Setting> partitions() {
         return partitions;
     }
+
+    Setting writes() {
+        return switch (this) {
+            case MONEY -> Setting.GROUPS_MONEY_WRITES;
+            case LIVE -> Setting.GROUPS_LIVE_WRITES;
+            case QUEUE -> Setting.GROUPS_QUEUE_WRITES;
+            case METRICS -> Setting.GROUPS_METRICS_WRITES;
+        };
+    }
 }

@@ -1,10 +1,14 @@
 package io.windlass.server.config;
 
+import io.windlass.kernel.log.WriteMode;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
+import io.windlass.server.settings.SettingsException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -16,18 +20,32 @@ import org.slf4j.LoggerFactory;
  * @param all the groups, ordered by number, money first
  * @param retention how long their old events are kept
  * @param systems a group without one that is on is neither created nor opened
+ * @param writes how the logs of each are written
  */
-public record Groups(List<PartitionGroup> all, LogRetention retention, Systems systems) {
+public record Groups(
+        List<PartitionGroup> all, LogRetention retention, Systems systems, Map<GroupKind, WriteMode> writes) {
     private static final Logger LOG = LoggerFactory.getLogger(Groups.class);
 
     /** Uses the stored partition counts, and the settings for groups that do not exist yet. */
     static Groups of(Settings settings, GroupCounts counts, Systems systems) throws IOException {
         List<PartitionGroup> all = new ArrayList<>();
+        Map<GroupKind, WriteMode> writes = new EnumMap<>(GroupKind.class);
 
         for (GroupKind kind : GroupKind.values()) {
             all.add(group(kind, settings, counts));
+            writes.put(kind, writeMode(settings, kind.writes()));
         }
-        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems);
+        return new Groups(List.copyOf(all), LogRetention.of(settings, counts.isInherited()), systems, writes);
+    }
+
+    private static WriteMode writeMode(Settings settings, Setting setting) {
+        String text = settings.text(setting);
+        return switch (text) {
+            case "direct" -> WriteMode.DIRECT;
+            case "buffered" -> WriteMode.BUFFERED;
+            case "mapped" -> WriteMode.MAPPED;
+            default -> throw new SettingsException(setting.key() + " is direct, buffered or mapped, not " + text);
+        };
     }
 
     private static PartitionGroup group(GroupKind kind, Settings settings, GroupCounts counts) throws IOException {

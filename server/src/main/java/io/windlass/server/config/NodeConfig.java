@@ -157,7 +157,8 @@ public record NodeConfig(
 
     /** One partition of a group. */
     public PartitionSettings partition(PartitionGroup group, int number, List<Feature<?>> features) {
-        LogSettings log = PartitionFiles.log(number, segmentBytes);
+        LogSettings log =
+                PartitionFiles.log(number, segmentBytes).writing(groups.writes().get(group.kind()));
         RaftSettings raft = new RaftSettings(peers.node(), peers.names(), log, SNAPSHOT_INTERVAL);
         Limits own = memory.limits(limits, group, groups)
                 .keeping(keptNanos(group.kind()))

@@ -1,6 +1,7 @@
 package io.windlass.edge.disk;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.ports.Disk;
 import io.windlass.kernel.ports.DiskDraft;
 import io.windlass.kernel.ports.DiskFile;
@@ -164,7 +165,8 @@ public final class FileDisk implements Disk, Closeable {
 
     @Override
     public void delete(String path) throws IOException {
-        remove(path, true);
+        // A socket may still be sending slices of a segment.
+        remove(path, !LogSettings.isSegment(path.substring(path.lastIndexOf('/') + 1)));
     }
 
     @Override

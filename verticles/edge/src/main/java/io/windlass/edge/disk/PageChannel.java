@@ -27,7 +27,6 @@ final class PageChannel implements Closeable {
     private final ByteBuffer page = ByteBuffer.allocateDirect(WholePages.BYTES);
     private long zerosFrom = Long.MAX_VALUE;
     private long sizeSeen;
-    private ByteBuffer mapping = ByteBuffer.allocate(0);
 
     private PageChannel(FileChannel cached, Optional<WholePages> direct) {
         this.cached = cached;
@@ -139,14 +138,9 @@ final class PageChannel implements Closeable {
         writeCached(source, at);
     }
 
-    /** Stores {@code source} into a mapping of the file, which the collector releases. */
-    void writeMapped(ByteBuffer source, long offset) throws IOException {
-        long end = offset + source.remaining();
-        if (end > mapping.capacity() || !isOpen()) {
-            mapping = cached.map(FileChannel.MapMode.READ_WRITE, 0, size());
-        }
+    /** Notes a write up to {@code end} that went through a mapping of the file. */
+    void noteMappedWrite(long end) {
         direct.ifPresent(WholePages::forget);
-        mapping.position((int) offset).put(source);
         zerosFrom = Math.max(zerosFrom, WholePages.next(end));
     }
 

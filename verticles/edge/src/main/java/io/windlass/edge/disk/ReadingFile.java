@@ -2,6 +2,7 @@ package io.windlass.edge.disk;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.ports.DiskReader;
+import io.windlass.kernel.ports.MappingLease;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -54,11 +55,19 @@ final class ReadingFile implements DiskReader {
     @Override
     public int readMapped(long offset, ByteBuffer target) throws IOException {
         int count = there(offset, target);
-        if (view.isEmpty()) {
-            view = Optional.of(underItsName(file, path -> new MappedView(path, bytes)));
+        if (count == 0) {
+            return 0;
         }
-        view.get().copy(offset, target, count);
+        if (view.isEmpty()) {
+            view = Optional.of(underItsName(file, path -> MappedView.readOnly(path, bytes)));
+        }
+        view.get().read(offset, target, count);
         return count;
+    }
+
+    @Override
+    public Optional<ByteBuffer> slice(long offset, int count, MappingLease lease) {
+        return view.flatMap(mapping -> mapping.slice(offset, count, lease));
     }
 
     @Override
@@ -90,7 +99,7 @@ final class ReadingFile implements DiskReader {
             throw new ClosedChannelException();
         }
         Invariant.hold(offset >= 0 && offset <= bytes, "a read outside of its file");
-        return (int) Math.max(0, Math.min(target.remaining(), channel.size() - offset));
+        return (int) Math.max(0, Math.min(target.remaining(), Math.min(bytes, channel.size()) - offset));
     }
 
     /** Opens a path. */

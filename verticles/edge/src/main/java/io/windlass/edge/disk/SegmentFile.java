@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** A preallocated file: written through a channel, read through that or a mapping. */
+/** A preallocated file: written and read through a channel or a mapping. */
 final class SegmentFile implements DiskFile {
     private final PageChannel channel;
     private final long bytes;
@@ -19,6 +19,7 @@ final class SegmentFile implements DiskFile {
     private final ZeroFill fill;
     private Path path;
     private volatile MappedView view;
+    private MappedView writable;
     private volatile boolean closed;
 
     /**
@@ -63,7 +64,33 @@ final class SegmentFile implements DiskFile {
     @Override
     public void writeMapped(long offset, ByteBuffer source) throws IOException {
         reach(offset, source);
-        latch.run(() -> channel.writeMapped(source, offset));
+        latch.run(() -> store(offset, source));
+    }
+
+    private void store(long offset, ByteBuffer source) throws IOException {
+        long end = offset + source.remaining();
+        if (end > MappedView.wholePages(fill.filled())) {
+            // The file ends within this page, which no mapping covers.
+            channel.writeCached(source, offset);
+        } else {
+            writableUpTo(end).write(offset, source);
+            channel.noteMappedWrite(end);
+        }
+    }
+
+    /** Maps the file anew when the writer passes the part that was filled at the last mapping. */
+    private synchronized MappedView writableUpTo(long end) throws IOException {
+        if (closed) {
+            throw new ClosedChannelException();
+        }
+        if (writable == null || writable.bytes() < end) {
+            MappedView shorter = writable;
+            writable = MappedView.writable(path, fill.filled());
+            if (shorter != null) {
+                shorter.close();
+            }
+        }
+        return writable;
     }
 
     /** Waits until the file is filled as far as a write goes. */
@@ -119,7 +146,7 @@ final class SegmentFile implements DiskFile {
         int count = countAt(offset, target);
         int there = filledAt(offset, count);
         if (there > 0) {
-            view().copy(offset, target, there);
+            view().read(offset, target, there);
         }
         putZeros(target, count - there);
         return count;
@@ -135,6 +162,9 @@ final class SegmentFile implements DiskFile {
             closed = true;
             if (view != null) {
                 view.close();
+            }
+            if (writable != null) {
+                writable.close();
             }
         }
         try {
@@ -176,7 +206,7 @@ final class SegmentFile implements DiskFile {
             throw new ClosedChannelException();
         }
         if (view == null) {
-            view = new MappedView(path, bytes);
+            view = MappedView.readOnly(path, bytes);
         }
         return view;
     }

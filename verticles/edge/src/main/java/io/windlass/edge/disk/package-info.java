@@ -1,13 +1,13 @@
 /**
  * The kernel's disk on a real file system, and the only package of the server that uses Chronicle.
  *
- * <p>The one writer of a file writes with positioned channel writes and syncs with {@code
- * force(false)}; readers copy out of one read-only mapping. The mapping shows a write at once: it
- * shares the page cache with buffered writes, and a direct write invalidates the cached pages, so
- * the next access reads them from disk. Files are preallocated, never sparse: a store into a sparse
- * mapping of a full disk kills the process, a write to a full disk is an exception.
+ * <p>The one writer of a file uses positioned channel writes or stores into a mapping, and syncs
+ * both with {@code force(false)}. Readers copy out of a read-only mapping, or lease slices of it for
+ * a socket. The mapping shows a write at once: it shares the page cache with buffered and mapped
+ * writes, and a direct write invalidates the cached pages, so the next access reads them from disk.
+ * Files are preallocated, never sparse, and only their filled part is mapped for writing.
  *
- * <p>Where supported, appends to files that this process created use direct I/O, in whole pages;
+ * <p>Where supported, {@code write} appends to files that this process created with direct I/O, in whole pages;
  * the last page is cached and rewritten with the next append. Copying into the page cache would
  * cost a fully loaded node much of its CPU time. In files from an earlier process only large writes
  * are direct, because the partial last page would have to be read first. Tiny files always use the
@@ -20,7 +20,7 @@
  *   data/~lock                          held while a process has the directory open
  *   data/~spares/3~268435456            zeros, filled ahead; full when as long as its name says
  *   data/~ballast                       deleted when the disk has no block left
- *   data/~used/7                        a large deleted file, kept for reuse
+ *   data/~used/7                        a large deleted file, kept for reuse; never a segment
  *   data/log/1/000001.log               full
  *   data/log/1/000002.log~268435456     being filled; list() and open() call it 000002.log
  *   data/raft/1/vote~new                the temporary file of replace()

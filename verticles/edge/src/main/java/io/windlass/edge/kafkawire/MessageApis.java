@@ -138,7 +138,13 @@ final class MessageApis<S> {
                 asked.isolationLevel() != 0);
         Told<Broker.Found> found = new Told<>();
         desk.run(
-                desk.broker().fetch(call.tenant(), wanted, limits, found),
+                desk.broker()
+                        .fetch(
+                                call.tenant(),
+                                wanted,
+                                limits,
+                                call.session().leases().begin(),
+                                found),
                 reply -> call.ifAccepted(reply, () -> answerFetch(call, found.all())));
     }
 

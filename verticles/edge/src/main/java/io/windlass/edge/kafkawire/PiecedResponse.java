@@ -1,5 +1,8 @@
 package io.windlass.edge.kafkawire;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import io.windlass.base.check.Invariant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,6 +51,28 @@ final class PiecedResponse extends ByteBufferAccessor {
         response.write(out, cache, version);
         out.cut();
         return out.pieces;
+    }
+
+    /** Joins pieces of {@code count} bytes behind their length. Those on the heap are copied, mapped ones are not. */
+    static ByteBuf frame(List<ByteBuffer> pieces, int count, ByteBufAllocator allocator) {
+        int mapped = pieces.stream()
+                .filter(ByteBuffer::isDirect)
+                .mapToInt(ByteBuffer::remaining)
+                .sum();
+        ByteBuf copied = allocator.directBuffer(Integer.BYTES + count - mapped).writeInt(count);
+        List<ByteBuf> parts = new ArrayList<>();
+        for (ByteBuffer piece : pieces) {
+            if (piece.isDirect()) {
+                parts.add(copied.readRetainedSlice(copied.readableBytes()));
+                parts.add(Unpooled.wrappedBuffer(piece));
+            } else {
+                copied.writeBytes(piece.array(), piece.arrayOffset() + piece.position(), piece.remaining());
+            }
+        }
+        parts.add(copied);
+        return mapped == 0
+                ? copied
+                : allocator.compositeDirectBuffer(parts.size()).addComponents(true, parts);
     }
 
     @Override

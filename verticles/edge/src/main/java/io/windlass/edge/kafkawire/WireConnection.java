@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.windlass.edge.listener.ClientPort;
 import io.windlass.edge.listener.InternalErrors;
+import io.windlass.edge.listener.SlowClients;
 import io.windlass.edge.listener.UnreadReplies;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -47,7 +48,8 @@ final class WireConnection implements ClientPort.Client {
                 shared.callers(),
                 socket.localAddress().hostAddress(),
                 socket.localAddress().port(),
-                socket.remoteAddress().hostAddress());
+                socket.remoteAddress().hostAddress(),
+                socket.isSsl());
     }
 
     /** Begins to read. */
@@ -81,6 +83,9 @@ final class WireConnection implements ClientPort.Client {
     @Override
     public void look(long nowNanos) {
         unread.look(socket.channelHandlerContext().channel(), nowNanos);
+        if (session.leases().isOverdue()) {
+            SlowClients.close(socket.channelHandlerContext().channel());
+        }
         boolean isStill = frames.count() > 0 && frames.count() == seenBytes && !isPaused;
         stillLooks = isStill ? stillLooks + 1 : 0;
         seenBytes = frames.count();
@@ -158,20 +163,18 @@ final class WireConnection implements ClientPort.Client {
         }
     }
 
-    /** Copies the pieces of an answer once, into memory that the socket writes from. */
     private void send(List<ByteBuffer> pieces) {
+        Runnable release = session.leases().answered();
         if (pieces.isEmpty() || hasEnded || session.hasEnded()) {
+            release.run();
             return;
         }
         int count = pieces.stream().mapToInt(ByteBuffer::remaining).sum();
         unread.add(count, System.nanoTime());
-        ByteBuf all = socket.channelHandlerContext()
-                .alloc()
-                .ioBuffer(Integer.BYTES + count)
-                .writeInt(count);
-        pieces.forEach(
-                piece -> all.writeBytes(piece.array(), piece.arrayOffset() + piece.position(), piece.remaining()));
+        ByteBuf all = PiecedResponse.frame(
+                pieces, count, socket.channelHandlerContext().alloc());
         socket.writeMessage(all).onComplete(sent -> {
+            release.run();
             unread.read(count, System.nanoTime());
             flow();
         });

@@ -13,11 +13,13 @@ final class WireSession {
     private final int port;
     private final FetchWait fetchWait = new FetchWait();
     private final String client;
+    private final FetchLeases leases;
     private Caller caller;
     private boolean expectsRawToken;
     private boolean hasHungUp;
 
-    WireSession(Callers callers, String host, int port, String client) {
+    WireSession(Callers callers, String host, int port, String client, boolean isEncrypted) {
+        this.leases = new FetchLeases(isEncrypted);
         this.client = client;
         this.callers = callers;
         this.host = host;
@@ -30,6 +32,10 @@ final class WireSession {
      */
     Address reached() {
         return new Address(host, port);
+    }
+
+    FetchLeases leases() {
+        return leases;
     }
 
     FetchWait fetchWait() {

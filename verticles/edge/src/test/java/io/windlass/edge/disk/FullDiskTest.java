@@ -84,6 +84,16 @@ class FullDiskTest {
     }
 
     @Test
+    void mappedWritesEndWithAnExceptionWhereTheDiskIsFull() throws Exception {
+        try (FileDisk disk = FileDisk.open(mount, 1);
+                DiskFile file = disk.create("a", 64 * MIB)) {
+            file.writeMapped(0, ByteBuffer.allocate(1));
+            assertTrue(Files.size(FileNames.filling(mount.resolve("a"), 64 * MIB)) < 24 * MIB);
+            assertThrows(IOException.class, () -> file.writeMapped(63 * MIB, ByteBuffer.allocate(1)));
+        }
+    }
+
+    @Test
     void sparesLeaveTheReserveAloneAndGiveTheirSpaceOnDemand() throws Exception {
         try (FileDisk disk = FileDisk.open(mount, 1L << 50, 4 * MIB)) {
             disk.create("a", 6 * MIB).close();

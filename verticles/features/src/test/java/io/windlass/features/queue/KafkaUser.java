@@ -21,6 +21,7 @@ import io.windlass.kernel.feature.contract.DueWork;
 import io.windlass.kernel.feature.contract.FeatureContract;
 import io.windlass.kernel.feature.contract.Members;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.TopicCatalog;
@@ -99,6 +100,7 @@ public final class KafkaUser {
                         0,
                         List.of(new Broker.Wanted(lane, offset, bytesMax)),
                         new Broker.FetchLimits(1, bytesMax, 0, isCommitted),
+                        new MappingLease(0),
                         found::addAll)));
         return found.get(0);
     }

@@ -17,6 +17,7 @@ import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
@@ -136,7 +137,8 @@ class SeveralLogsTest {
                 .toList();
         List<Broker.Found> found = new ArrayList<>();
 
-        run(broker.fetch(0, wanted, new Broker.FetchLimits(10_000, 1 << 20, 1, false), found::addAll));
+        run(broker.fetch(
+                0, wanted, new Broker.FetchLimits(10_000, 1 << 20, 1, false), new MappingLease(0), found::addAll));
 
         assertEquals(
                 List.of("old " + SECOND, "old " + FIRST),

@@ -27,6 +27,11 @@ public final class Source {
 
     /** A reader over an array that never changes, so that {@link #buffer} need not copy. */
     public static Source sharing(byte[] bytes) {
+        return sharing(ByteBuffer.wrap(bytes));
+    }
+
+    /** A reader whose {@link #buffer}s are valid as long as {@code bytes} stay unchanged. */
+    public static Source sharing(ByteBuffer bytes) {
         Source source = new Source(bytes);
         source.isShared = true;
         return source;

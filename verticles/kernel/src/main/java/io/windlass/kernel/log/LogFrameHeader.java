@@ -85,6 +85,10 @@ public record LogFrameHeader(
         return (BYTES + payloadBytes + ALIGNMENT - 1) & -ALIGNMENT;
     }
 
+    boolean holds(long sequence) {
+        return firstSequence <= sequence && sequence < firstSequence + count;
+    }
+
     /** Returns a copy with another commit index. */
     public LogFrameHeader knowing(long otherCommitIndex) {
         return new LogFrameHeader(

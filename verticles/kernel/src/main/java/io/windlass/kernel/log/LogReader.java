@@ -2,6 +2,7 @@ package io.windlass.kernel.log;
 
 import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.FrameLocation;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.ports.ReadableDisk;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,6 +42,15 @@ public final class LogReader implements Closeable {
 
     private int loadedAt;
 
+    /** The lease for which the block was filled. Another one has its frames read and verified anew. */
+    private Optional<MappingLease> borrower = Optional.empty();
+
+    /** The frame at {@link #loadedAt}, if it is lent to the borrower. */
+    private Optional<Borrowed> lent = Optional.empty();
+
+    /** The mark after the frame that was found last. */
+    private History.Mark following = new History.Mark(0, new FrameLocation(0, 0), false);
+
     /** The open files by segment, least recently used first. */
     private final Map<Long, DiskReader> open = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -65,11 +75,10 @@ public final class LogReader implements Closeable {
      * @param header its header
      * @param payload its events
      */
-    public record Frame(LogFrameHeader header, byte[] payload) {
-        boolean holds(long sequence) {
-            return header.firstSequence() <= sequence && sequence < header.firstSequence() + header.count();
-        }
-    }
+    public record Frame(LogFrameHeader header, byte[] payload) {}
+
+    /** A verified frame whose payload the next read overwrites. */
+    public record Borrowed(LogFrameHeader header, ByteBuffer payload) {}
 
     /** A reader of one partition's log. */
     public LogReader(ReadableDisk disk, LogSettings settings) {
@@ -89,9 +98,41 @@ public final class LogReader implements Closeable {
      * @param from a mark at or before it in the same segment
      */
     public Frame read(History index, History.Mark from, long sequence) throws IOException {
-        if (last.isPresent() && last.get().holds(sequence)) {
+        if (last.isPresent() && last.get().header.holds(sequence)) {
             return last.get();
         }
+        borrower = Optional.empty();
+        LogFrameHeader header = find(index, from, sequence);
+        last = Optional.of(new Frame(header, loadedPayload(header)));
+        lastPlace = new FrameLocation(blockSegment, blockOffset + loadedAt);
+        return last.get();
+    }
+
+    /** Like {@link #read}, but leaves the payload in the reader's buffer. */
+    public Borrowed borrow(History index, long sequence, MappingLease lease) throws IOException {
+        if (!borrower.equals(Optional.of(lease))) {
+            borrower = Optional.of(lease);
+            blockSegment = -1;
+        }
+        if (blockSegment < 0 || lent.isEmpty() || !lent.get().header.holds(sequence)) {
+            LogFrameHeader header = find(index, index.before(sequence), sequence);
+            int bytes = header.length() - LogFrameHeader.BYTES;
+            lent = Optional.of(new Borrowed(header, block.slice(loadedAt + LogFrameHeader.BYTES, bytes)));
+        }
+        return lent.get();
+    }
+
+    /** A part of the payload that was just borrowed, as a {@link DiskReader#slice} if its file gives one. */
+    public Optional<ByteBuffer> slice(ByteBuffer part) {
+        if (part.array() != block.array()) {
+            return Optional.empty();
+        }
+        long offset = blockOffset + part.arrayOffset() + part.position();
+        return open.get(blockSegment).slice(offset, part.remaining(), borrower.orElseThrow());
+    }
+
+    /** Loads the valid frame that holds {@code sequence}. */
+    private LogFrameHeader find(History index, History.Mark from, long sequence) throws IOException {
         History.Mark mark = nearest(from.sparse() ? markBefore(from, sequence) : from, sequence);
         FrameGate gate = new FrameGate(mark.firstSequence());
         long segment = mark.place().segment();
@@ -102,10 +143,8 @@ public final class LogReader implements Closeable {
             offset += header.length();
             header = load(segment, offset, committedTo);
         }
-        Frame frame = new Frame(header, loadedPayload(header));
-        last = Optional.of(frame);
-        lastPlace = new FrameLocation(segment, offset);
-        return frame;
+        following = new History.Mark(gate.nextSequence(), new FrameLocation(segment, offset + header.length()), false);
+        return header;
     }
 
     /** The place of the frame that was read last. */
@@ -149,6 +188,7 @@ public final class LogReader implements Closeable {
      * closed.
      */
     public void forgetBefore(long segment) throws IOException {
+        blockSegment = -1;
         scanned.keySet().removeIf(number -> number < segment);
         for (long number : List.copyOf(open.keySet())) {
             if (number < segment) {
@@ -168,21 +208,16 @@ public final class LogReader implements Closeable {
         Iterator<DiskReader> eldest = open.values().iterator();
         DiskReader file = eldest.next();
         eldest.remove();
+        blockSegment = -1;
         file.close();
     }
 
-    /**
-     * Starts from the frame read last if it lies between {@code mark} and {@code sequence},
-     * otherwise from {@code mark}.
-     */
+    /** Starts after the frame found last if that lies between {@code mark} and {@code sequence}. */
     private History.Mark nearest(History.Mark mark, long sequence) {
-        if (last.isPresent() && lastPlace.segment() == mark.place().segment()) {
-            long first = last.get().header().firstSequence();
-            if (mark.firstSequence() < first && first <= sequence) {
-                return new History.Mark(first, lastPlace, false);
-            }
-        }
-        return mark;
+        boolean isBetween = following.place().segment() == mark.place().segment()
+                && mark.firstSequence() < following.firstSequence()
+                && following.firstSequence() <= sequence;
+        return isBetween ? following : mark;
     }
 
     /** Finds a mark, scanning the segment on first access and caching the result. */
@@ -206,8 +241,7 @@ public final class LogReader implements Closeable {
         MarkedSegment marks = new MarkedSegment(place.segment());
         // Always mark the start, so that a damaged first frame is reported by the read.
         marks.add(begin.firstSequence(), place.offset());
-        ByteBuffer all = ByteBuffer.allocateDirect(Math.max(1 << 21, settings.frameBytesMax()))
-                .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer all = ByteBuffer.allocateDirect(frameBytesMax()).order(ByteOrder.LITTLE_ENDIAN);
         long offset = place.offset();
         int used = 1;
         while (used > 0) {
@@ -228,6 +262,11 @@ public final class LogReader implements Closeable {
         return marks;
     }
 
+    /** The log may have been written with larger segments, and so with frames of the full size. */
+    private int frameBytesMax() {
+        return Math.max(1 << 21, settings.frameBytesMax());
+    }
+
     private byte[] loadedPayload(LogFrameHeader header) {
         byte[] payload = new byte[header.length() - LogFrameHeader.BYTES];
         block.position(loadedAt + LogFrameHeader.BYTES).get(payload);
@@ -240,6 +279,7 @@ public final class LogReader implements Closeable {
      * @param committedTo the last frame of the segment that cannot be replaced any more
      */
     private LogFrameHeader load(long segment, long offset, long committedTo) throws IOException {
+        lent = Optional.empty();
         long at = offset - blockOffset;
         if (segment == blockSegment && offset <= blockCommittedTo && at >= 0 && at < block.limit()) {
             Optional<LogFrameHeader> there = LogFrameHeader.read(block, (int) at);
@@ -249,11 +289,11 @@ public final class LogReader implements Closeable {
             }
         }
         loadedAt = 0;
-        boolean hot = 0 < committedTo && committedTo < Long.MAX_VALUE;
-        fill(segment, offset, BLOCK_BYTES, hot);
+        boolean hot = borrower.isPresent() || (0 < committedTo && committedTo < Long.MAX_VALUE);
+        fill(segment, offset, 0, BLOCK_BYTES, hot);
         int length = block.limit() < Integer.BYTES ? 0 : block.getInt(0);
-        if (length > BLOCK_BYTES && length <= settings.segmentBytes()) {
-            fill(segment, offset, length, hot);
+        if (length > BLOCK_BYTES && length <= frameBytesMax()) {
+            fill(segment, offset, block.limit(), length, hot);
         }
         blockCommittedTo = committedTo;
         Optional<LogFrameHeader> header = LogFrameHeader.read(block, 0);
@@ -263,17 +303,20 @@ public final class LogReader implements Closeable {
         return header.get();
     }
 
-    private void fill(long segment, long offset, int bytes, boolean hot) throws IOException {
+    /** Fills the block with {@code bytes} from {@code offset}, of which it has the first {@code present}. */
+    private void fill(long segment, long offset, int present, int bytes, boolean hot) throws IOException {
         DiskReader file = file(segment);
         blockSegment = -1;
-        if (bytes > block.capacity()) {
-            block = ByteBuffer.allocateDirect(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        if (bytes > block.capacity() || (borrower.isPresent() && block.isDirect())) {
+            // Events are decoded in a borrowed block, which needs an array.
+            ByteBuffer other = borrower.isPresent() ? ByteBuffer.allocate(bytes) : ByteBuffer.allocateDirect(bytes);
+            block = other.order(ByteOrder.LITTLE_ENDIAN).put(0, block, 0, present);
         }
-        block.clear().limit(bytes);
+        block.limit(bytes).position(present);
         if (hot) {
-            file.readMapped(offset, block);
+            file.readMapped(offset + present, block);
         } else {
-            file.read(offset, block);
+            file.read(offset + present, block);
         }
         block.flip();
         blockSegment = segment;

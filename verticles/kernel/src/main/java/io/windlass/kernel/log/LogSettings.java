@@ -15,13 +15,30 @@ import java.util.TreeSet;
  * @param segmentBytes the size to which segment files grow, at least 1 MiB
  * @param frameBytesMax the largest frame, at most a quarter of a segment
  * @param unsyncedBytesMax how many bytes are written at most between two syncs
+ * @param writes how frames are appended
  */
-public record LogSettings(String directory, int partition, long segmentBytes, int frameBytesMax, int unsyncedBytesMax) {
+public record LogSettings(
+        String directory, int partition, long segmentBytes, int frameBytesMax, int unsyncedBytesMax, WriteMode writes) {
     /** Segments up to this size have it from the start. */
     private static final long SMALL_SEGMENT_BYTES = 16 << 20;
 
     private static final long FIRST_SEGMENT_BYTES = 12 << 20;
     private static final int GROWTH = 4;
+
+    /** A log with direct writes. */
+    public LogSettings(String directory, int partition, long segmentBytes, int frameBytesMax, int unsyncedBytesMax) {
+        this(directory, partition, segmentBytes, frameBytesMax, unsyncedBytesMax, WriteMode.DIRECT);
+    }
+
+    /** The same log with another mode of writing. */
+    public LogSettings writing(WriteMode mode) {
+        return new LogSettings(directory, partition, segmentBytes, frameBytesMax, unsyncedBytesMax, mode);
+    }
+
+    /** Whether a file name is that of a segment. */
+    public static boolean isSegment(String name) {
+        return SegmentHeader.segmentOf(name).isPresent();
+    }
 
     /** The size of the segment that follows one of {@code previousBytes}, or of the first one for 0. */
     long segmentBytesAfter(long previousBytes) {
@@ -87,7 +104,7 @@ public record LogSettings(String directory, int partition, long segmentBytes, in
 
     /** The same log in another directory. */
     public LogSettings in(String other) {
-        return new LogSettings(other, partition, segmentBytes, frameBytesMax, unsyncedBytesMax);
+        return new LogSettings(other, partition, segmentBytes, frameBytesMax, unsyncedBytesMax, writes);
     }
 
     /** Whether a segment has no frame: a truncation leaves such files among the others. */

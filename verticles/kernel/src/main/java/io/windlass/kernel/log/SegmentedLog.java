@@ -74,7 +74,7 @@ public final class SegmentedLog implements Closeable {
     public void flush() throws IOException {
         if (staged.position() > 0) {
             int length = staged.position();
-            file.write(offset, staged.flip());
+            settings.writes().write(file, offset, staged.flip());
             staged.clear();
             offset += length;
             journal.sync(file);
@@ -88,7 +88,7 @@ public final class SegmentedLog implements Closeable {
             return;
         }
         if (journal.add(file, new JournalBatch.Write(path, offset, staged.slice(0, length)))) {
-            file.writeCached(offset, staged.flip());
+            settings.writes().cached().write(file, offset, staged.flip());
             staged.clear();
             offset += length;
         } else {

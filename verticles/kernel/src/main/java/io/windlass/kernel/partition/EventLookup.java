@@ -8,6 +8,7 @@ import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.StoreWaits;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.ports.PartitionPorts;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
@@ -340,6 +341,18 @@ final class EventLookup {
                         : events.readOn(index, sequence, max, isSkipped);
                 row.events().forEach(found -> typed(found).ifPresent(reader));
                 return row.next();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public Lender borrow(long sequence, MappingLease lease, Consumer<Logged<S>> reader) {
+            try {
+                return sequence < index.first()
+                        ? LoggedEvents.super.borrow(sequence, lease, reader)
+                        : events.borrow(
+                                index, sequence, lease, found -> typed(found).ifPresent(reader));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

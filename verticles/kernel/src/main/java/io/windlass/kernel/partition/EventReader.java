@@ -7,6 +7,8 @@ import io.windlass.kernel.log.LogFrameHeader;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.ports.FrameLocation;
+import io.windlass.kernel.ports.MappingLease;
+import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Moment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.zip.CRC32C;
 
@@ -105,6 +108,22 @@ final class EventReader {
         Source source = new Source(newest.bytes);
         codec.skip(source, sequence - newest.first);
         return new Dated(codec.readShown(source), sequence, frame.header.timeNanos());
+    }
+
+    /** See {@link LoggedEvents#borrow}. */
+    LoggedEvents.Lender borrow(History index, long sequence, MappingLease lease, Consumer<Dated> reader)
+            throws IOException {
+        if (recent.holding(sequence).isPresent()) {
+            // These frames never change, and their total size is bounded.
+            reader.accept(read(index, sequence));
+            return Optional::of;
+        }
+        LogReader.Borrowed frame = log.borrow(index, sequence, lease);
+        Source source = Source.sharing(frame.payload());
+        codec.skip(source, sequence - frame.header().firstSequence());
+        reader.accept(
+                new Dated(codec.readShown(source), sequence, frame.header().timeNanos()));
+        return log::slice;
     }
 
     /** The time of the event with a committed sequence. */

@@ -20,12 +20,12 @@ public interface DiskFile extends DiskReader {
      */
     void write(long offset, ByteBuffer source) throws IOException;
 
-    /** Like {@link #write}, for bytes whose sync is far off: they go to the page cache, and the call does not wait. */
+    /** Like {@link #write}, but the bytes go to the page cache, and the call does not wait. */
     default void writeCached(long offset, ByteBuffer source) throws IOException {
         write(offset, source);
     }
 
-    /** Like {@link #writeCached}, as a store into a mapping: no system call. For a small file that changes often. */
+    /** Like {@link #writeCached}, as a store into a mapping: no system call. */
     default void writeMapped(long offset, ByteBuffer source) throws IOException {
         write(offset, source);
     }

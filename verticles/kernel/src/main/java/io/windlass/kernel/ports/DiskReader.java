@@ -3,6 +3,7 @@ package io.windlass.kernel.ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * The reading side of a preallocated file.
@@ -27,6 +28,15 @@ public interface DiskReader extends Closeable {
      * touched before; the first touch of a page may read it from the disk. For hot data.
      */
     int readMapped(long offset, ByteBuffer target) throws IOException;
+
+    /**
+     * The bytes that {@link #readMapped} has read, as a direct buffer over the mapping; empty if they have to be
+     * copied. It is valid until {@code lease} is closed, and only a system call may read it: an I/O error fails such a
+     * call, but can crash Java code.
+     */
+    default Optional<ByteBuffer> slice(long offset, int count, MappingLease lease) {
+        return Optional.empty();
+    }
 
     /**
      * Releases the file; the name stays. Mapped memory is freed when its last reader is done. A

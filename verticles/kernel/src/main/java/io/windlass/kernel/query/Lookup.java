@@ -1,7 +1,9 @@
 package io.windlass.kernel.query;
 
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.rule.Moment;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +28,11 @@ public interface Lookup<S, R> {
      */
     Finding<S> ask(S committed, Moment now, Consumer<R> found);
 
+    /** The same on the node that asks, where the result may have slices of mapped files under {@code lease}. */
+    default Finding<S> ask(S committed, Moment now, Consumer<R> found, MappingLease lease) {
+        return ask(committed, now, found);
+    }
+
     /** Whether it may wait for news, see {@link Finding.Awaited}. */
     default boolean mayWait() {
         return false;
@@ -33,7 +40,7 @@ public interface Lookup<S, R> {
 
     /** The question that passes the result to {@code receiver}, on any thread. */
     default BoundLookup<S> into(Consumer<R> receiver) {
-        return new BoundLookup<>(this, receiver);
+        return new BoundLookup<>(this, receiver, Optional.empty());
     }
 
     /** The question of a lookup whose answer is all. */

@@ -2,6 +2,8 @@ package io.windlass.features.queue.batch;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A batch in a partition. After compaction not all of its offsets have a message.
@@ -17,10 +19,11 @@ public record LoggedBatch(long offset, Batch batch) {
         return offset + batch.offsets();
     }
 
-    /** The batch as consumers get it, in two pieces; the second shares the stored bytes. */
-    public List<ByteBuffer> pieces() {
-        return List.of(
-                head(ByteBuffer.allocate(HEAD_BYTES)), batch.bytes().slice(HEAD_BYTES, batch.size() - HEAD_BYTES));
+    /** The batch as consumers get it: a head and the stored bytes that {@code sharing} gives, or else a copy. */
+    public List<ByteBuffer> pieces(Function<ByteBuffer, Optional<ByteBuffer>> sharing) {
+        return sharing.apply(batch.bytes().slice(HEAD_BYTES, batch.size() - HEAD_BYTES))
+                .map(rest -> List.of(head(ByteBuffer.allocate(HEAD_BYTES)), rest))
+                .orElseGet(() -> List.of(copy().bytes()));
     }
 
     /** The batch as consumers get it, in an array of its own. */

@@ -13,6 +13,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.QueueLog;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -38,13 +39,11 @@ final class FetchBatches {
     /** A smaller batch is copied, since each piece of an answer has its own cost. */
     private static final int SHARED_BYTES_MIN = 1 << 10;
 
-    /** A shared batch keeps its whole frame in memory; this bounds them for an answer. */
-    private static final int FRAMES_BYTES_MAX = 8 << 20;
-
     private final int tenant;
     private final List<Broker.Wanted> wanted;
     private final Broker.FetchLimits limits;
     private final Consumer<Part> onFound;
+    private final MappingLease lease;
     private final List<Choice> choices = new ArrayList<>();
     private int batches;
 
@@ -55,11 +54,6 @@ final class FetchBatches {
     private int backlogs;
 
     private int bytes;
-
-    /** The arrays that the answer shares with the log's reader. */
-    private long sharedBytes;
-
-    private byte[] sharedLast;
 
     /**
      * The batches of one log; {@code isShort} if it has some, but fewer bytes than the client waits
@@ -76,9 +70,14 @@ final class FetchBatches {
 
         @Override
         public Finding<Topics> ask(Topics committed, Moment now, Consumer<Part> found) {
+            return ask(committed, now, found, new MappingLease(0));
+        }
+
+        @Override
+        public Finding<Topics> ask(Topics committed, Moment now, Consumer<Part> found, MappingLease lease) {
             return Logs.areElsewhere(committed, tenant, wanted.stream().map(Broker.Wanted::lane))
                     ? new Finding.Found<>(SharedTable.STALE)
-                    : new FetchBatches(this, found).read(committed);
+                    : new FetchBatches(this, found, lease).read(committed);
         }
     }
 
@@ -98,7 +97,8 @@ final class FetchBatches {
         }
     }
 
-    private FetchBatches(Fetch fetch, Consumer<Part> onFound) {
+    private FetchBatches(Fetch fetch, Consumer<Part> onFound, MappingLease lease) {
+        this.lease = lease;
         this.tenant = fetch.tenant;
         this.wanted = fetch.wanted;
         this.limits = fetch.limits;
@@ -107,20 +107,26 @@ final class FetchBatches {
 
     /** Fetches from the logs of the wanted partitions; each gets an equal share of the bytes. */
     static Plan.Step<Topics> fromAll(
-            Logs logs, List<Broker.Wanted> wanted, Broker.FetchLimits limits, Consumer<List<Broker.Found>> receiver) {
+            Logs logs,
+            List<Broker.Wanted> wanted,
+            Broker.FetchLimits limits,
+            MappingLease lease,
+            Consumer<List<Broker.Found>> receiver) {
         Map<Integer, List<Broker.Wanted>> parts = logs.split(wanted, Broker.Wanted::lane);
         int bytesMax = limits.bytesMax() / Math.max(1, parts.size());
         var share = limits.with(limits.bytesMin(), bytesMax, limits.waitNanos());
         Map<Integer, Fetch> fetches = new TreeMap<>();
         parts.forEach((log, part) -> fetches.put(log, new Fetch(logs.tenant(), part, share)));
-        return Logs.ask(fetches, results -> {
+        Plan.Ask<Topics> step = Logs.ask(fetches, results -> {
             if (results.values().stream().anyMatch(Part::isShort)) {
-                return fromAll(logs, wanted, limits.with(0, limits.bytesMax(), 0), receiver);
+                return fromAll(logs, wanted, limits.with(0, limits.bytesMax(), 0), lease, receiver);
             }
             Map<Integer, List<Broker.Found>> found = new TreeMap<>();
             results.forEach((log, part) -> found.put(log, part.found));
             return Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane()))));
         });
+        step.questions().replaceAll((log, question) -> question.under(lease));
+        return step;
     }
 
     private Finding<Topics> read(Topics committed) {
@@ -214,11 +220,12 @@ final class FetchBatches {
     }
 
     private Function<Topics, Finding<Topics>> load(QueueLog log) {
+        QueueLog borrowed = log.borrowing(lease);
         List<List<Load>> reads = choices.stream().map(this::reads).toList();
         reads.stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparingLong(read -> read.place.sequence()))
-                .forEach(read -> read.pieces.addAll(pieces(read.place, log.batch(read.place))));
+                .forEach(read -> read.pieces.addAll(pieces(read.place, borrowed)));
         List<Broker.Found> found = new ArrayList<>();
         for (List<Load> some : reads) {
             found.add(found(
@@ -242,18 +249,12 @@ final class FetchBatches {
         return reads;
     }
 
-    private List<ByteBuffer> pieces(BatchLocation place, LoggedBatch logged) {
+    private List<ByteBuffer> pieces(BatchLocation place, QueueLog log) {
+        LoggedBatch logged = log.batch(place);
         if (isHidden(place)) {
             return List.of(EmptyBatches.until(logged.end()).bytes());
         }
-        byte[] frame = logged.batch().bytes().array();
-        long shared = sharedBytes + (frame == sharedLast ? 0 : frame.length);
-        if (logged.batch().size() < SHARED_BYTES_MIN || shared > FRAMES_BYTES_MAX) {
-            return List.of(logged.copy().bytes());
-        }
-        sharedBytes = shared;
-        sharedLast = frame;
-        return logged.pieces();
+        return logged.batch().size() < SHARED_BYTES_MIN ? List.of(logged.copy().bytes()) : logged.pieces(log::share);
     }
 
     private static Broker.Found found(Choice choice, List<ByteBuffer> batches) {

@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.Unpacker;
@@ -60,8 +61,9 @@ public final class KafkaBroker extends KafkaTopics implements Broker<Topics> {
     }
 
     @Override
-    public Plan<Topics> fetch(int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver) {
-        return count -> FetchBatches.fromAll(new Logs(tenant, count, spread()), wanted, limits, receiver);
+    public Plan<Topics> fetch(
+            int tenant, List<Wanted> wanted, FetchLimits limits, MappingLease lease, Consumer<List<Found>> receiver) {
+        return count -> FetchBatches.fromAll(new Logs(tenant, count, spread()), wanted, limits, lease, receiver);
     }
 
     @Override

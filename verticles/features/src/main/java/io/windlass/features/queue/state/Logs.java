@@ -136,7 +136,7 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
      * Asks some logs at once, and goes on with the results of those that have one. A refusal ends
      * the plan.
      */
-    public static <R> Plan.Step<Topics> ask(
+    public static <R> Plan.Ask<Topics> ask(
             Map<Integer, ? extends Lookup<Topics, R>> lookups, Function<Map<Integer, R>, Plan.Step<Topics>> then) {
         // Each log has its own slot, because they answer on different threads.
         Map<Integer, List<R>> slots = new TreeMap<>();

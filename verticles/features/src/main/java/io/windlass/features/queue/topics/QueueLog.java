@@ -7,10 +7,13 @@ import io.windlass.features.queue.state.IndexNode;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Event;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The batches and index nodes in the log, for one read on the log's worker. */
@@ -21,11 +24,13 @@ public final class QueueLog implements IndexNode.Reader {
     };
 
     private final LoggedEvents<Topics> log;
+    private final Optional<MappingLease> lease;
 
     /** The event that was read last, which often has the next batch too. */
     private Optional<Event<Topics>> last = Optional.empty();
 
     private long lastSequence;
+    private LoggedEvents.Lender lender = part -> Optional.empty();
 
     /** Ends a read with a refusal. */
     static final class RefusedException extends RuntimeException {
@@ -39,7 +44,22 @@ public final class QueueLog implements IndexNode.Reader {
     }
 
     public QueueLog(LoggedEvents<Topics> log) {
+        this(log, Optional.empty());
+    }
+
+    private QueueLog(LoggedEvents<Topics> log, Optional<MappingLease> lease) {
         this.log = log;
+        this.lease = lease;
+    }
+
+    /** A reader whose batches are valid only until its next read, see {@link LoggedEvents#borrow}. */
+    public QueueLog borrowing(MappingLease under) {
+        return new QueueLog(log, Optional.of(under));
+    }
+
+    /** A part of the batch that was borrowed last, for as long as the lease; empty if it has to be copied. */
+    public Optional<ByteBuffer> share(ByteBuffer part) {
+        return lender.share(part);
     }
 
     /**
@@ -82,7 +102,12 @@ public final class QueueLog implements IndexNode.Reader {
         if (sequence != lastSequence) {
             lastSequence = sequence;
             last = Optional.empty();
-            log.readOn(sequence, 1, type -> false, found -> last = Optional.of(found.event()));
+            Consumer<LoggedEvents.Logged<Topics>> reader = found -> last = Optional.of(found.event());
+            if (lease.isPresent()) {
+                lender = log.borrow(sequence, lease.get(), reader);
+            } else {
+                log.readOn(sequence, 1, type -> false, reader);
+            }
         }
         return last.orElseThrow(() -> new RefusedException(new Unavailable(
                 Unavailable.Reason.REPLICA_BEHIND,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.queue.KafkaUser;
 import io.windlass.features.queue.batch.Batch;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.nio.ByteBuffer;
@@ -28,7 +29,7 @@ class FetchSharesTest {
 
         List<Broker.Found> found = new ArrayList<>();
         var limits = new Broker.FetchLimits(1, 6 * batch.size(), 0, false);
-        user.queue.run(user.broker.fetch(0, wanted, limits, found::addAll));
+        user.queue.run(user.broker.fetch(0, wanted, limits, new MappingLease(0), found::addAll));
 
         assertEquals(
                 List.of(3, 3, 0),

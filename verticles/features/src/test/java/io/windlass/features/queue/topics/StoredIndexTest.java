@@ -13,6 +13,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
+import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.query.EventRange;
 import io.windlass.kernel.query.NeededEvents;
 import io.windlass.kernel.rule.Event;
@@ -73,7 +74,12 @@ class StoredIndexTest {
 
         Plans.run(
                 new KafkaBroker(Unpacker.NONE, new NoTables())
-                        .fetch(0, List.of(wanted), new Broker.FetchLimits(1, 1 << 20, 0, false), found::addAll),
+                        .fetch(
+                                0,
+                                List.of(wanted),
+                                new Broker.FetchLimits(1, 1 << 20, 0, false),
+                                new MappingLease(0),
+                                found::addAll),
                 List.of(shop.live()));
 
         ByteBuffer batches = Batches.joined(found.get(0).batches());

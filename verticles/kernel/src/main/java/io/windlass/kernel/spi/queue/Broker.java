@@ -4,6 +4,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.ports.MappingLease;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
      * @param end the offset that the next message gets
      * @param stableEnd the offset below which no transaction is open
      * @param batches the bytes of record batches with their offsets, in pieces that must not be
-     *     modified
+     *     modified. Direct ones are slices of mapped files, under the lease of the fetch
      * @param hasMore whether further batches did not fit into the answer
      */
     record Found(
@@ -93,7 +94,8 @@ public interface Broker<S> extends ReaderGroups<S>, TopicCatalog<S> {
     Read<Verb.Intent<S>> append(int tenant, NamedPartition lane, ByteBuffer batch);
 
     /** Reads record batches of several partitions; the results have the order of {@code wanted}. */
-    Plan<S> fetch(int tenant, List<Wanted> wanted, FetchLimits limits, Consumer<List<Found>> receiver);
+    Plan<S> fetch(
+            int tenant, List<Wanted> wanted, FetchLimits limits, MappingLease lease, Consumer<List<Found>> receiver);
 
     /**
      * The route to the partition that decides the settings of a topic, or that coordinates a group.
