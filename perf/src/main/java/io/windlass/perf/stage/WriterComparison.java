@@ -70,7 +70,7 @@ public class WriterComparison {
         Files.delete(path);
     }
 
-    /** The node's fallback, used without direct I/O or if another process began the file. */
+    /** A buffered write. */
     @Benchmark
     public void positionedWriteAndForce() throws IOException {
         channel.write(direct.clear(), next());
@@ -84,7 +84,7 @@ public class WriterComparison {
         channel.force(false);
     }
 
-    /** A memory-mapped write, which the node does not use. */
+    /** A memory-mapped write. */
     @Benchmark
     public void mappedStoreAndForce() throws IOException {
         mapped.write(next(), bytes, 0, bytes.length);
