@@ -29,7 +29,6 @@ import java.util.Optional;
  * @param gate admits or refuses callers
  * @param body the body size limit
  * @param heavy parses large bodies off the event loop
- * @param replies the memory for large answers
  * @param rows the shape of the result, if it is a paginated list
  * @param isTagged whether a success has an {@code ETag}
  * @param singles packs plain requests, if the endpoint has a batch for them
@@ -40,8 +39,7 @@ public record EndpointHandler<S>(
         HttpMeters.EndpointMeter meter,
         BodyLimit body,
         HeavyWork heavy,
-        MemoryPool replies,
-        StreamThreads streams,
+        SharedHttp shared,
         Optional<ListedRows.Shape> rows,
         boolean isTagged,
         Optional<SingleRequests<S>> singles)
@@ -55,8 +53,7 @@ public record EndpointHandler<S>(
                 shared.meters().of(endpoint.method() + " " + endpoint.path(), service),
                 new BodyLimit(max, shared.bodies(feature)),
                 heavy,
-                shared.replies(feature),
-                shared.streams(),
+                shared,
                 ListedRows.Shape.of(endpoint),
                 Preconditions.isTagged(endpoint, feature.endpoints()),
                 SingleRequests.of(feature, endpoint, service));
@@ -90,4 +87,7 @@ public record EndpointHandler<S>(
     boolean hasBody() {
         return call.endpoint().method().hasBody();
     }
+
+/** The memory for large answers. */
+MemoryPool replies() { return shared.replies(call.feature()); }
 }
