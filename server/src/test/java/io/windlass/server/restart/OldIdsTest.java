@@ -82,6 +82,13 @@ class OldIdsTest {
         disk.restart();
         disk.flip(ARCHIVE + "/" + disk.list(ARCHIVE).get(3), 5_000, 1);
         machine = new Machine(disk, AGEING).boot();
+        for (int id = 0; id < TRANSFERS; id++) {
+            machine.begin(reply -> {}, "POST /v1/transfers", transfer(id, "1.00"));
+        }
+        machine.time().until(machine::hasFailed);
+        disk.kill();
+        disk.restart();
+        machine = new Machine(disk, AGEING).boot();
         assertTrue(machine.note("snapshot failed").orElseThrow().contains("at offset 4096"), "" + machine.notes());
         assertEquals(digest, machine.partition().digest());
         assertAllAreRecalled(machine);

@@ -45,7 +45,7 @@ class SimulationMutantsTest {
             mutant(
                     "old rows that leave before their file is synced",
                     ArchiveMutants::leavesBeforeTheSync,
-                    "snapshots: the sound one"),
+                    "a block of old rows is damaged"),
             mutant("a search that misses a file's last row", ArchiveMutants::missesTheLastRow, "I7"),
             mutant("filters that a restart leaves empty", ArchiveMutants::forgetsAfterARestart, "I7"),
             mutant("a shared number skipped", FeatureMutants::skipsASharedNumber, "shared: behind"),

@@ -73,4 +73,13 @@ final class Directories {
         }
         sync(parent);
     }
+
+    /** Deletes and empties a file: a mapping would keep its blocks until the garbage collector finds it. */
+    static void deleteMapped(Path file) throws IOException {
+        try (FileChannel channel = FileChannels.open(file, StandardOpenOption.WRITE)) {
+            Files.delete(file);
+            channel.truncate(0);
+        }
+        sync(file.getParent());
+    }
 }

@@ -175,6 +175,11 @@ public final class FileDisk implements Disk, Closeable {
     }
 
     @Override
+    public void deleteMapped(String path) throws IOException {
+        Directories.deleteMapped(FileNames.file(root, path));
+    }
+
+    @Override
     public void deleteTree(String directory) throws IOException {
         Path top = FileNames.file(root, directory);
         Invariant.hold(

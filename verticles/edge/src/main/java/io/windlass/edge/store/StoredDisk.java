@@ -107,6 +107,11 @@ public final class StoredDisk implements Disk {
     }
 
     @Override
+    public void deleteMapped(String path) throws IOException {
+        local.deleteMapped(path);
+    }
+
+    @Override
     public void replace(String path, byte[] content) throws IOException {
         local.replace(path, content);
     }

@@ -4,6 +4,7 @@ import io.windlass.base.check.Invariant;
 import io.windlass.kernel.ports.Disk;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -32,8 +33,7 @@ public final class Archive implements Closeable {
     /**
      * Creates the archive in {@code logDirectory} without opening any file.
      *
-     * @param filterBytes the memory budget for the full filters of all tables; the rest move to
-     *     disk
+     * @param filterBytes the memory budget for the newest filters of all tables
      */
     public Archive(Disk disk, String logDirectory, LongSupplier filterBytes) {
         this.disk = disk;
@@ -43,26 +43,39 @@ public final class Archive implements Closeable {
     }
 
     /**
-     * Opens exactly the files that a snapshot names, and rebuilds the filters. Headers and hashes
-     * are verified now, rows when they are looked up.
+     * Opens exactly the files that a snapshot names, with their index. Headers and hashes are verified now
+     * if the index lacks their file, and everything else when it is read.
      */
     public void open(List<SealedFileInfo> named) throws IOException {
         close();
-        files.deleteFilters(disk);
+        Map<String, List<SealedFileInfo>> byTable = new TreeMap<>();
         Set<String> there = Set.copyOf(files.names());
         for (SealedFileInfo holding : named) {
             if (!there.contains(holding.name())) {
                 throw new IOException("the file " + files.path(holding) + " is missing");
             }
-            ArchivedTable table = table(holding.shape().table());
-            SealedFile file = SealedFile.open(holding, open);
-            table.makeRoom(file.header());
-            // No other thread uses these filters yet, so their memory can be recycled at once.
-            table.filters();
-            table.begin();
-            file.check(table::expect);
-            table.add(file);
+            byTable.computeIfAbsent(holding.shape().table(), any -> new ArrayList<>())
+                    .add(holding);
         }
+        for (Map.Entry<String, List<SealedFileInfo>> own : byTable.entrySet()) {
+            table(own.getKey()).open(own.getValue());
+        }
+    }
+
+    /**
+     * Takes a step of merging each index; false if no merge is due. The filters of a table's next file show the result.
+     */
+    public boolean merge() throws IOException {
+        boolean hasMerged = false;
+        for (ArchivedTable table : tables.values()) {
+            hasMerged |= table.merge();
+        }
+        return hasMerged;
+    }
+
+    /** The number of filters that new ids probe only because merges are behind. */
+    public int backlog() {
+        return tables.values().stream().mapToInt(ArchivedTable::backlog).sum();
     }
 
     /** Deletes all files except {@code holdings}. The deleted rows can be rebuilt from the log. */
@@ -124,16 +137,20 @@ public final class Archive implements Closeable {
      */
     @Override
     public void close() throws IOException {
+        List<ArchivedTable> closing = List.copyOf(tables.values());
         tables.clear();
         open.close();
         if (writer.isPresent()) {
             writer.get().close();
         }
+        for (ArchivedTable table : closing) {
+            table.close();
+        }
     }
 
     private ArchivedTable table(String name) {
         return tables.computeIfAbsent(
-                name, any -> new ArchivedTable(disk, filter -> files.filter(name + "-" + filter), this::filterShare));
+                name, any -> new ArchivedTable(disk, open, files.directory(), name, this::filterShare));
     }
 
     /** Tables with small files keep to a small budget of their own, so they take no share. */

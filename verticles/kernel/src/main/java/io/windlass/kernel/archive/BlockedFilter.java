@@ -1,5 +1,6 @@
 package io.windlass.kernel.archive;
 
+import io.windlass.base.wire.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.LongBuffer;
@@ -8,12 +9,15 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /**
- * A blocked Bloom filter: two bits in each of the eight words of a key's block.
+ * A blocked Bloom filter: 15 bits in the eight words of a key's block.
  *
  * <pre>
  *   hash (64 bits): the upper half chooses the piece and in it the block, the lower half the
  *                   bits, spread by eight odd factors
  * </pre>
+ *
+ * <p>The upper half of a block's last word is its checksum in a file. A probe of a mapped filter verifies the block
+ * that it reads, and a damaged block matches every key. So a filter is safe to use without being read first.
  *
  * <p>The filter is stored off-heap. Filters grow with every id and are long-lived, so on the heap
  * they would cause long pauses for heap growth and frequent marking cycles.
@@ -22,7 +26,7 @@ import java.util.function.IntFunction;
  * has not been published to the reader.
  */
 final class BlockedFilter {
-    /** Gives a false positive rate of about 1 in 185,000. */
+    /** Gives a false positive rate of about 1 in 90,000. */
     private static final int BITS_PER_KEY = 32;
 
     private static final int WORDS = 8;
@@ -33,6 +37,10 @@ final class BlockedFilter {
      */
     private static final int PIECE_BLOCKS = 1 << 12;
 
+    /** The pieces of a file: 1 GiB, since a mapping must be smaller than 2 GiB. */
+    private static final int FILE_PIECES_MAX = 1 << 12;
+
+    private static final int LARGE_PIECES = 8;
     private static final int HALF = 32;
     private static final long LOWER_HALF = 0xFFFFFFFFL;
     private static final int FIRST_BIT = 58;
@@ -52,11 +60,13 @@ final class BlockedFilter {
     /** The distance in words between pieces that share one buffer; 0 if each has its own. */
     private final int stride;
 
+    private final int piecesOfFile;
+    private final long salt;
     private int made;
     private long count;
 
     /**
-     * An empty filter for up to {@code capacity} keys, at most 2^34. Call {@link #makePiece} until
+     * An empty filter for up to {@code capacity} keys. Call {@link #makePiece} until
      * it returns false before anything else.
      */
     BlockedFilter(long capacity) {
@@ -64,23 +74,35 @@ final class BlockedFilter {
         long blocks = Math.max(1, divide(capacity * BITS_PER_KEY, BLOCK_BITS));
         this.content = new ByteBuffer[(int) divide(blocks, PIECE_BLOCKS)];
         this.pieces = new LongBuffer[content.length];
-        this.blocksOfPiece = (int) divide(blocks, pieces.length);
+        // Large filters have pieces of one size, so that they can reuse each other's memory.
+        this.blocksOfPiece = pieces.length >= LARGE_PIECES ? PIECE_BLOCKS : (int) divide(blocks, pieces.length);
+        this.piecesOfFile = Math.min(FILE_PIECES_MAX, Integer.highestOneBit(pieces.length));
         this.stride = 0;
+        this.salt = 0;
     }
 
-    /**
-     * Creates a view of the complete filter {@code other}, whose pieces were copied contiguously to
-     * {@code all}.
-     */
-    private BlockedFilter(BlockedFilter other, ByteBuffer all) {
-        this.capacity = other.capacity;
+    /** A read-only filter with the size of {@code layout}, in mapped files that were written with {@code salt}. */
+    BlockedFilter(BlockedFilter layout, List<ByteBuffer> files, long salt) {
+        this.capacity = layout.capacity;
         this.content = new ByteBuffer[0];
-        this.pieces = new LongBuffer[other.pieces.length];
-        this.blocksOfPiece = other.blocksOfPiece;
+        this.pieces = new LongBuffer[layout.pieces.length];
+        this.blocksOfPiece = layout.blocksOfPiece;
+        this.piecesOfFile = layout.piecesOfFile;
         this.stride = blocksOfPiece * WORDS;
-        this.made = pieces.length;
-        this.count = other.count;
-        Arrays.fill(pieces, all.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+        this.salt = salt;
+        for (ByteBuffer file : files) {
+            int end = Math.min(pieces.length, made + piecesOfFile);
+            Arrays.fill(pieces, made, end, file.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+            made = end;
+        }
+    }
+
+    /** Zeroes a piece for another use. */
+    static ByteBuffer cleared(ByteBuffer piece) {
+        for (int at = 0; at < piece.capacity(); at += Long.BYTES) {
+            piece.putLong(at, 0);
+        }
+        return piece;
     }
 
     /** The key capacity of a filter of {@code bytes} bytes. */
@@ -107,7 +129,7 @@ final class BlockedFilter {
         made++;
     }
 
-    private int pieceBytes() {
+    int pieceBytes() {
         return blocksOfPiece * WORDS * Long.BYTES;
     }
 
@@ -116,9 +138,50 @@ final class BlockedFilter {
         return List.of(Arrays.copyOf(content, Math.min(made, content.length)));
     }
 
-    /** A read-only version of this filter backed by {@code copy}, which holds its whole content. */
-    BlockedFilter at(ByteBuffer copy) {
-        return new BlockedFilter(this, copy);
+    int pieces() {
+        return pieces.length;
+    }
+
+    /** The number of files that it is stored in, each for a range of hashes. */
+    int files() {
+        return (int) divide(pieces.length, piecesOfFile);
+    }
+
+    int fileBytes(int file) {
+        return Math.min(piecesOfFile, pieces.length - file * piecesOfFile) * pieceBytes();
+    }
+
+    /** Writes the checksums of a complete piece, and returns its bytes. */
+    ByteBuffer seal(int number, long fileSalt) {
+        LongBuffer piece = pieces[number];
+        for (int block = 0; block < blocksOfPiece; block++) {
+            long seed = fileSalt + (long) number * PIECE_BLOCKS + block;
+            piece.put(block * WORDS + WORDS - 1, lastWord(piece, block * WORDS, seed));
+        }
+        return content[number].duplicate().clear();
+    }
+
+    /** Whether the block of a key is in a file and fails its checksum. */
+    boolean isDamaged(long hash) {
+        if (stride == 0) {
+            return false;
+        }
+        long place = place(hash);
+        LongBuffer piece = piece(place);
+        int at = at(place);
+        long seed = salt + (place >>> HALF) * PIECE_BLOCKS + block(place);
+        return piece.get(at + WORDS - 1) != lastWord(piece, at, seed);
+    }
+
+    /** The last word of a block with the right checksum, which is never 0. */
+    private static long lastWord(LongBuffer piece, int at, long seed) {
+        long bits = piece.get(at + WORDS - 1) & LOWER_HALF;
+        long sum = seed + bits * FACTORS[WORDS - 1];
+        for (int word = 0; word < WORDS - 1; word++) {
+            long value = piece.get(at + word);
+            sum += (value ^ (value >>> HALF)) * FACTORS[word];
+        }
+        return ((Hashes.mix(sum) | 1) << HALF) | bits;
     }
 
     /** The piece that {@code hash} belongs to. Monotonic in the unsigned hash. */
@@ -126,14 +189,8 @@ final class BlockedFilter {
         return (int) (place(hash) >>> HALF);
     }
 
-    /** The share of the filter that is allocated, 0 to 1. */
-    double madeShare() {
-        return (double) made / pieces.length;
-    }
-
-    /** The share of its capacity in use, 0 to 1. */
-    double filledShare() {
-        return (double) count / capacity;
+    long count() {
+        return count;
     }
 
     /** The number of keys up to which the false positive rate holds. */
@@ -157,6 +214,10 @@ final class BlockedFilter {
 
     /** False only if the key was not added. */
     boolean mayHold(long hash) {
+        return hasBits(hash) || isDamaged(hash);
+    }
+
+    private boolean hasBits(long hash) {
         long place = place(hash);
         LongBuffer piece = piece(place);
         int at = at(place);
@@ -177,6 +238,15 @@ final class BlockedFilter {
         return piece(place).get(at(place));
     }
 
+    /** Reads a mapped piece, so that the partition's loop need not wait for the disk. The result has no meaning. */
+    long pageIn(int number) {
+        long sum = 0;
+        for (int at = 0; at < stride; at += Block.BYTES / Long.BYTES) {
+            sum += pieces[number].get(number % piecesOfFile * stride + at);
+        }
+        return sum;
+    }
+
     /** The size in bytes when all pieces are there. */
     long bytes() {
         return (long) pieces.length * pieceBytes();
@@ -186,7 +256,7 @@ final class BlockedFilter {
      * The piece number in the upper 32 bits, and the fractional position within it in the lower.
      */
     private long place(long hash) {
-        return (hash >>> HALF) * pieces.length;
+        return Math.multiplyHigh(hash >>> 1, (long) pieces.length << (HALF + 1));
     }
 
     private LongBuffer piece(long place) {
@@ -194,8 +264,11 @@ final class BlockedFilter {
     }
 
     private int at(long place) {
-        int block = (int) (((place & LOWER_HALF) * blocksOfPiece) >>> HALF);
-        return block * WORDS + (int) (place >>> HALF) * stride;
+        return block(place) * WORDS + ((int) (place >>> HALF) & (piecesOfFile - 1)) * stride;
+    }
+
+    private int block(long place) {
+        return (int) (((place & LOWER_HALF) * blocksOfPiece) >>> HALF);
     }
 
     /** Divides, rounding up. */
@@ -205,6 +278,9 @@ final class BlockedFilter {
 
     private static long bits(long hash, int word) {
         long spread = (hash << HALF) * FACTORS[word];
+        if (word == WORDS - 1) {
+            return 1L << (spread >>> (FIRST_BIT + 1));
+        }
         return (1L << (spread >>> FIRST_BIT)) | (1L << (spread >>> SECOND_BIT));
     }
 }

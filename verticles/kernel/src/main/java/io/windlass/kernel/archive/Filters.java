@@ -13,7 +13,7 @@ public final class Filters {
     public static final Filters NONE = new Filters(List.of(), List.of(), 0);
 
     private final BlockedFilter[] chain;
-    private final FilterRun[] timed;
+    private final IndexRun[] timed;
 
     /** For each timed filter, the combined time range of that filter and all older ones. */
     private final IdTimes[] until;
@@ -25,9 +25,9 @@ public final class Filters {
      * @param timed the filters to probe only for keys in their time range, oldest first
      * @param memoryBytes the memory used by all filters
      */
-    Filters(List<FilterRun> others, List<FilterRun> timed, long memoryBytes) {
-        this.chain = others.stream().map(FilterRun::filter).toArray(BlockedFilter[]::new);
-        this.timed = timed.toArray(FilterRun[]::new);
+    Filters(List<IndexRun> others, List<IndexRun> timed, long memoryBytes) {
+        this.chain = others.stream().map(IndexRun::filter).toArray(BlockedFilter[]::new);
+        this.timed = timed.toArray(IndexRun[]::new);
         this.until = new IdTimes[timed.size()];
         this.memoryBytes = memoryBytes;
         IdTimes all = IdTimes.NONE;

@@ -2,7 +2,6 @@ package io.windlass.kernel.archive;
 
 import io.windlass.base.wire.LittleEndian;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -15,13 +14,13 @@ final class SealedFile {
 
     private final SealedHeader header;
     private final SealedFileInfo holding;
-    private final SealedFileCache files;
+    private final BlockFile file;
 
     /** A file that was just written. */
     SealedFile(SealedHeader header, SealedFileCache files) {
         this.header = header;
         this.holding = header.holding();
-        this.files = files;
+        this.file = new BlockFile(files, files.path(holding), 0);
     }
 
     /** Opens an existing file and verifies its header block. */
@@ -73,56 +72,16 @@ final class SealedFile {
         return header;
     }
 
-    /**
-     * Looks up the row with {@code key}. Hashes are uniformly distributed unless clients craft
-     * them, so the search starts at the interpolated block, gallops from there, and finishes with a
-     * binary search.
-     */
+    /** Looks up the row with {@code key}. */
     Optional<long[]> find(long hash, long[] key) throws IOException {
-        if (holding.count() == 0) {
-            return Optional.empty();
-        }
-        int last = holding.hashBlocks() - 1;
-        int low = 0;
-        int high = last;
-        int block = (int) (((hash >>> Integer.SIZE) * holding.hashBlocks()) >>> Integer.SIZE);
-        int step = 1;
-        while (true) {
-            byte[] hashes = read(1 + block, 1);
-            if (block > low && Long.compareUnsigned(hash(hashes, 0, 0), hash) >= 0) {
-                high = block - 1;
-                block = low > 0 ? (low + high) >>> 1 : Math.max(low, block - step);
-            } else if (block < high && Long.compareUnsigned(hash(hashes, 0, count(block) - 1), hash) < 0) {
-                low = block + 1;
-                block = high < last ? (low + high) >>> 1 : Math.min(high, block + step);
-            } else {
-                return find(block, hashes, hash, key);
+        HashCursor hashes = hashes();
+        for (hashes.seek(hash); hashes.isAt(hash); hashes.skip()) {
+            Optional<long[]> found = row((int) hashes.position(), key);
+            if (found.isPresent()) {
+                return found;
             }
-            step *= 2;
         }
-    }
-
-    /** Scans the entries equal to {@code hash}, none of which precedes block {@code from}. */
-    private Optional<long[]> find(int from, byte[] first, long hash, long[] key) throws IOException {
-        byte[] hashes = first;
-        int block = from;
-        while (true) {
-            for (int i = 0; i < count(block); i++) {
-                int order = Long.compareUnsigned(hash(hashes, 0, i), hash);
-                if (order > 0) {
-                    return Optional.empty();
-                }
-                Optional<long[]> found = order == 0 ? row(block * Block.HASHES + i, key) : Optional.empty();
-                if (found.isPresent()) {
-                    return found;
-                }
-            }
-            block++;
-            if (block == holding.hashBlocks()) {
-                return Optional.empty();
-            }
-            hashes = read(1 + block, 1);
-        }
+        return Optional.empty();
     }
 
     private static long hash(byte[] hashes, int at, int place) {
@@ -168,32 +127,24 @@ final class SealedFile {
         }
     }
 
-    /** The hashes of the ids within the file's time range, and possibly others. */
-    HashCursor timedHashes() {
-        return new HashCursor(this, 1, header.isTimed() ? holding.count() : 0);
+    /** The hashes of all rows. */
+    HashCursor hashes() {
+        return new HashCursor(file, 1, holding.count(), Long.BYTES);
     }
 
     /** The hashes of the ids outside the file's time range. */
     HashCursor otherHashes() {
-        return header.isTimed()
-                ? new HashCursor(this, header.firstOthers(), header.others())
-                : new HashCursor(this, 1, holding.count());
+        return header.isTimed() ? new HashCursor(file, header.firstOthers(), header.others(), Long.BYTES) : hashes();
     }
 
     /** Reads and verifies {@code count} blocks. */
     byte[] read(int first, int count) throws IOException {
-        ByteBuffer blocks = ByteBuffer.allocate(count * Block.BYTES);
-        files.reader(holding).read(Block.offset(first), blocks);
-        for (int i = 0; i < count; i++) {
-            int at = i * Block.BYTES;
-            if (blocks.position() < at + Block.BYTES || !Block.isSealed(blocks.array(), at, first + i)) {
-                throw damaged(first + i, "a block of old rows is damaged");
-            }
-        }
-        return blocks.array();
+        byte[] blocks = new byte[count * Block.BYTES];
+        file.read(first, blocks);
+        return blocks;
     }
 
     private DamagedArchiveException damaged(int block, String what) {
-        return new DamagedArchiveException(files.path(holding), Block.offset(block), what);
+        return new DamagedArchiveException(file.path(), Block.offset(block), what);
     }
 }

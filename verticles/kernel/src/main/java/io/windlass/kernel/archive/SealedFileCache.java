@@ -19,7 +19,7 @@ final class SealedFileCache implements Closeable {
     private final ArchiveFiles files;
 
     /** In access order, least recently used first. */
-    private final Map<SealedFileInfo, DiskReader> readers = new LinkedHashMap<>(MOST, 0.75f, true);
+    private final Map<String, DiskReader> readers = new LinkedHashMap<>(MOST, 0.75f, true);
 
     SealedFileCache(ReadableDisk disk, ArchiveFiles files) {
         this.disk = disk;
@@ -27,8 +27,8 @@ final class SealedFileCache implements Closeable {
     }
 
     /** The reader of a file, valid until the next call. */
-    DiskReader reader(SealedFileInfo holding) throws IOException {
-        DiskReader open = readers.get(holding);
+    DiskReader reader(String path) throws IOException {
+        DiskReader open = readers.get(path);
         if (open != null) {
             return open;
         }
@@ -38,8 +38,8 @@ final class SealedFileCache implements Closeable {
             oldest.remove();
             leaving.close();
         }
-        DiskReader opened = disk.reader(path(holding));
-        readers.put(holding, opened);
+        DiskReader opened = disk.reader(path);
+        readers.put(path, opened);
         return opened;
     }
 

@@ -6,7 +6,9 @@
  * <pre>
  *   partitions/1/archive/
  *     transaction-ids-00000000000000000017-00000000000001000016.sealed     sequences, first to last
- *     transaction-ids-other-3.filter                                       of this process only
+ *     transaction-ids-index-manifest.filter                                the runs of the index
+ *     transaction-ids-index-9c41e07b5d2a6f13-0.filter                      a run's filter, for a range of hashes
+ *     transaction-ids-index-9c41e07b5d2a6f13-entries.filter                its hashes, each with its sealed file
  *
  *   block 0         the metadata, and the time range of the ids
  *   block 1 ..      the hashes of the keys, sorted, 511 in a block
@@ -29,12 +31,24 @@
  * may not be durable.
  *
  * <p><em>Filters</em> are blocked Bloom filters (Putze, Sanders, Singler: Cache-, Hash- and
- * Space-Efficient Bloom Filters, 2007): one block of 64 bytes for a key, four bytes for a row, at
- * most 1 false positive in 100,000. {@link io.windlass.kernel.archive.FilterChain} shows their
- * arrangement. The newest ones are in memory; when full ones of all tables take more than a quarter
- * of the memory for tables, the oldest moves into a mapped file, and every four on disk are merged.
- * So the number of filters to probe grows with the logarithm of the number of ids, and a match
- * narrows the search to the few files of one unmerged filter.
+ * Space-Efficient Bloom Filters, 2007): one block of 64 bytes for a key, four bytes for a row, about
+ * 1 false positive in 90,000.
+ *
+ * <p>The <em>index</em> of a table consists of runs, each for consecutive files. The newest run is a
+ * filter in memory for up to 16 files. It is then stored and mapped, and {@link
+ * io.windlass.kernel.archive.IndexLevels} merges the stored runs into at most three. So a new id
+ * probes at most four filters, plus those that await a merge, and a start reads the hashes of at
+ * most 16 files. A match in a merged run names the one file to search. The price is that merges
+ * rewrite the 16 bytes of an id more often as history grows, with its cube root.
+ *
+ * <p>The index is derived from the sealed files. No snapshot, backup or other node knows it.
+ *
+ * <pre>
+ *   the manifest or a filter is missing     a start indexes the files again
+ *   a snapshot names fewer or other files   the runs count as far as the fingerprints agree
+ *   a block of a run is damaged             lookups search the sealed files; the run is rebuilt
+ *   a sealed file is damaged                the manifest is deleted, so the next start checks all files
+ * </pre>
  *
  * <p><em>Times.</em> UUIDv7 and ULID values start with a timestamp. Each file records the narrow
  * time range of most of its ids. The filters of these ids are probed only for ids in that range,
@@ -48,13 +62,13 @@
  * <pre>
  *                                   on disk, beside the log     memory
  *   carries its time                60 to 68 bytes              none
- *   random, or text                 60 to 68 bytes              4 bytes of the page cache
+ *   random, or text                 72 to 76 bytes              4 bytes of the page cache
  * </pre>
  *
  * <p>Rows that expire, as message ids do, leave their files by {@link
- * io.windlass.kernel.archive.SealedThinning}. Their filters shrink with the next start.
+ * io.windlass.kernel.archive.SealedThinning}. A run is rebuilt when half of its keys have left.
  *
- * <p>A process keeps about 300 bytes for each file, and a snapshot names all of them. Files are not
+ * <p>A process keeps about 300 bytes for each file, and a snapshot names all of them. Sealed files are not
  * merged, which will matter at some hundred thousand of them.
  */
 package io.windlass.kernel.archive;

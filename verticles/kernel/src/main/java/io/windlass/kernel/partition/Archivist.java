@@ -39,6 +39,9 @@ final class Archivist {
     private boolean isResting;
     private boolean isClosed;
 
+    /** Used on the reader's loop only. */
+    private boolean isMerging;
+
     /** Receives the results of archive lookups. */
     interface Receiver {
         /** Receives each key's row, or empty if it has none, on the partition's loop. */
@@ -181,6 +184,16 @@ final class Archivist {
         Filters filters = writer.filters();
         long nanos = world.clock().monotonicNanos() - since;
         world.partitionLoop().execute(() -> written(holding, filters, nanos));
+        if (!isMerging) {
+            isMerging = true;
+            new SteppedWork(world, archive::merge, archive::backlog, () -> isMerging = false, this::notMerged).begin();
+        }
+    }
+
+    /** The merge is tried again after the next file. */
+    private void notMerged(Exception why) {
+        isMerging = false;
+        world.partitionLoop().execute(() -> observer.sealingFailed(why));
     }
 
     private void written(SealedFileInfo holding, Filters filters, long nanos) {

@@ -68,6 +68,11 @@ public interface Disk extends ReadableDisk {
         delete(path);
     }
 
+    /** Like {@link #delete}, and frees the space even if the file is still {@link #mapped}. Nobody may read it. */
+    default void deleteMapped(String path) throws IOException {
+        unlink(path);
+    }
+
     /**
      * Gives a file that nobody writes to another name, replacing the file of that name. Durable
      * when the call returns; after a crash in the middle the file has either name, or both.

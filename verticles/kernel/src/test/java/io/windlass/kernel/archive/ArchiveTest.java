@@ -90,8 +90,8 @@ class ArchiveTest {
                 .toList();
         restarted.open(named);
         restarted.keepOnly(named);
-        assertEquals(50, disk.list(DIRECTORY + "/archive").size());
-        assertEquals(3, restarted.filters(SampleRows.TABLE).size(), "of 16, 32 and 64 files");
+        assertEquals(50, new ArchiveFiles(disk, DIRECTORY).names().size());
+
         for (long number = 1; number <= 10_000; number++) {
             assertFound(restarted, number, Hashes::mix);
         }
@@ -199,6 +199,9 @@ class ArchiveTest {
         SealedWriter writer = archive.writer(rows);
         while (writer.step()) {
             // Each step writes a part of the file.
+        }
+        while (archive.merge()) {
+            // Each step merges a range of hashes.
         }
         return writer.filters();
     }

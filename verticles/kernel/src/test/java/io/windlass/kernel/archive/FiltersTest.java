@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Hashes;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 class FiltersTest {
@@ -32,17 +33,17 @@ class FiltersTest {
     @Test
     void aFilterTakesFourBytesForAKeyAndNoMoreKeysThanItIsMadeFor() {
         BlockedFilter filter = full();
-        assertEquals(4.0 * KEYS, (double) filter.bytes(), PIECES * 64);
+        assertEquals(4.0 * KEYS, (double) filter.bytes(), filter.pieceBytes());
         assertFalse(filter.hasRoom(1));
     }
 
     private static BlockedFilter full() {
-        FilterMemory memory = new FilterMemory(() -> 1L << 40);
+
         BlockedFilter filter = new BlockedFilter(KEYS);
         for (int piece = 0; piece < PIECES; piece++) {
-            assertTrue(filter.makePiece(memory::take));
+            assertTrue(filter.makePiece(ByteBuffer::allocate));
         }
-        assertFalse(filter.makePiece(memory::take));
+        assertFalse(filter.makePiece(ByteBuffer::allocate));
         for (long key = 0; key < KEYS; key++) {
             filter.add(Hashes.mix(key));
         }

@@ -67,10 +67,9 @@ class TimedIdsTest {
             most = Math.max(most, archive.filters(SampleRows.TABLE).memoryBytes());
         }
         assertTrue(most < FILTER_BYTES * 3, "bytes of filters in memory: " + most);
-        assertTrue(
-                disk.paths().stream().filter(path -> path.endsWith(".filter")).count() > 20);
+        assertTrue(disk.paths().stream().anyMatch(path -> path.endsWith("-0.filter")));
         int asked = archive.filters(SampleRows.TABLE).size();
-        assertTrue(asked <= 8, "filters that are asked for each id: " + asked);
+        assertTrue(asked <= 4, "filters that are asked for each id: " + asked);
         assertAllFound(archive, clock);
         Archive restarted = new Archive(disk, DIRECTORY, () -> FILTER_BYTES);
         restarted.open(holdings(clock));
