@@ -52,11 +52,10 @@ final class Decider {
     }
 
     /**
-     * Whether another command may be decided: a log lookup is available in case it is a duplicate,
-     * and no archive fetch is pending.
+     * Whether another command may be decided: a log lookup is available in case it is a duplicate.
      */
     boolean hasRoom() {
-        return openRecalls < limits.lookups() && !fetching.isWaiting();
+        return openRecalls < limits.lookups();
     }
 
     /** Refuses the commands of the unproposed frame, and stops waiting for outcomes. */
@@ -93,12 +92,11 @@ final class Decider {
     void fill() {
         outcomes.beginFrame();
         boolean hasFit = true;
-        while (hasFit && !inbox.isEmpty() && hasRoom() && builder.room() > 0) {
+        while (hasFit && inbox.hasNext() && hasRoom() && builder.room() > 0) {
             InboxItem first = inbox.first();
-            if (first instanceof WaitingCommand<?> && !inbox.isNear() && !isNear()) {
-                return;
-            }
-            if (first instanceof PackedRun<?> run) {
+            if (inbox.isBehindParked() || (first instanceof WaitingCommand<?> && !inbox.isNear() && !isNear())) {
+                inbox.park();
+            } else if (first instanceof PackedRun<?> run) {
                 hasFit = decide(run);
                 if (run.isDecided()) {
                     inbox.remove();
@@ -111,6 +109,9 @@ final class Decider {
                     inbox.addFirst(List.of(waiting));
                 }
             }
+            if (fetching.takeMiss()) {
+                inbox.park();
+            }
         }
     }
 
@@ -118,11 +119,7 @@ final class Decider {
     private boolean isNear() {
         fetching.begin();
         inbox.touch();
-        if (fetching.isReady()) {
-            return true;
-        }
-        inbox.forgetNear();
-        return false;
+        return fetching.isReady();
     }
 
     /**
@@ -133,6 +130,7 @@ final class Decider {
         fetching.begin();
         int count = run.touch(Math.min(GROUP, builder.room()));
         if (!fetching.isReady()) {
+            inbox.park();
             return true;
         }
         S state = run.hosted().decided();

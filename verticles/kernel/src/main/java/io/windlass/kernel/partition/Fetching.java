@@ -20,6 +20,9 @@ import java.util.function.Consumer;
  * </pre>
  *
  * <p>Rows are evicted only at the start of a new group, when no keys are declared.
+ *
+ * <p>One fetch runs at a time. Meanwhile the items that lack rows are parked, the others are decided, and nothing is
+ * evicted. Then the oldest parked item comes first and finds its rows, so none starves.
  */
 final class Fetching {
     /** The rows to evict per group: twice as many as its commands may add. */
@@ -30,43 +33,53 @@ final class Fetching {
 
     private final Naming naming;
     private final Archivist archivist;
+    private final Inbox inbox;
     private final Runnable onReady;
     private final Consumer<Throwable> onError;
     private boolean waiting;
     private boolean fetched;
+    private boolean hasMissed;
+
+    /** The rows to evict for the groups since the last eviction. */
+    private int leaving;
 
     /**
      * @param naming the keys declared on the decided rows
      * @param onReady called when a fetch completes
      */
-    Fetching(Naming naming, Archivist archivist, Runnable onReady, Consumer<Throwable> onError) {
+    Fetching(Naming naming, Archivist archivist, Inbox inbox, Runnable onReady, Consumer<Throwable> onError) {
         this.naming = naming;
         this.archivist = archivist;
+        this.inbox = inbox;
         this.onReady = onReady;
         this.onError = onError;
     }
 
-    /** Whether a fetch is in progress. Nothing is decided meanwhile. */
-    boolean isWaiting() {
-        return waiting;
+    /** Whether {@link #decide} has lacked a row since the last call. */
+    boolean takeMiss() {
+        boolean missed = hasMissed;
+        hasMissed = false;
+        return missed;
     }
 
     /** Starts a group, or restarts the group whose rows were just fetched. */
     void begin() {
-        if (fetched) {
+        leaving = Math.min(ALL, leaving + LEAVING);
+        if (fetched || waiting) {
             fetched = false;
             naming.begin();
         } else {
             naming.clear();
-            archivist.leave(LEAVING);
+            archivist.leave(leaving);
+            leaving = 0;
         }
     }
 
-    /** Whether all declared rows are available. If not, starts fetching them. */
+    /** Whether all declared rows are available. If not, starts fetching them, unless a fetch runs. */
     boolean isReady() {
         List<PossiblyArchivedKey> doubts = naming.doubts();
-        if (doubts.isEmpty()) {
-            return true;
+        if (doubts.isEmpty() || waiting) {
+            return doubts.isEmpty();
         }
         waiting = true;
         archivist.fetch(
@@ -75,6 +88,7 @@ final class Fetching {
                     waiting = false;
                     fetched = true;
                     rows.forEach(naming::answer);
+                    inbox.unpark();
                     onReady.run();
                 },
                 onError);
@@ -88,6 +102,7 @@ final class Fetching {
             return Optional.of(hosted.feature().decide(one.command(), hosted.decided(), moment));
         } catch (RowNotFetchedException missing) {
             Invariant.hold(!isReady(), "a decision lacks a row and has not declared it");
+            hasMissed = true;
             return Optional.empty();
         }
     }

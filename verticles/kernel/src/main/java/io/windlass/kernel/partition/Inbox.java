@@ -4,17 +4,29 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
-/** The bounded queue of commands that await their decision. */
+/**
+ * The bounded queue of commands that await their decision. An item that waits for archived rows is parked, with the
+ * later items of its {@linkplain InboxItem#lane lane}.
+ */
 final class Inbox {
     private static final int GROUP = 32;
+
+    /** Parked items are visited again after each fetch, so their number and that of their lanes are bounded. */
+    private static final int PARKED_MAX = 4_096;
+
+    private static final int PARKED_LANES_MAX = 32;
     private static final String ELSEWHERE = "another node leads the partition";
 
     private final int capacity;
     private final long bytesMax;
     private final MemoryPool pool;
     private final ArrayDeque<InboxItem> waiting = new ArrayDeque<>();
+    private final ArrayDeque<InboxItem> parked = new ArrayDeque<>();
+    private final Set<Object> parkedLanes = new HashSet<>();
     private int commands;
     private long bytes;
     private long reportedBytes;
@@ -31,8 +43,30 @@ final class Inbox {
         this.pool = limits.budget().commands();
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
+    /** Whether an item can be taken now. */
+    boolean hasNext() {
+        return !waiting.isEmpty() && parked.size() < PARKED_MAX && parkedLanes.size() < PARKED_LANES_MAX;
+    }
+
+    /** Whether the first item has to follow a parked one. */
+    boolean isBehindParked() {
+        return !parked.isEmpty() && parkedLanes.contains(first().lane());
+    }
+
+    /** Parks the first item. */
+    void park() {
+        parkedLanes.add(first().lane());
+        parked.add(waiting.remove());
+        near = 0;
+    }
+
+    /** Returns the parked items to the front, in their order. */
+    void unpark() {
+        while (!parked.isEmpty()) {
+            waiting.addFirst(parked.removeLast());
+            near = 0;
+        }
+        parkedLanes.clear();
     }
 
     /** The number of waiting commands; packed commands count individually. */
@@ -86,6 +120,7 @@ final class Inbox {
 
     /** Sets whether another node leads. While one does, all commands are refused. */
     void elsewhere(boolean decides) {
+        unpark();
         elsewhere = decides;
         if (decides) {
             clear(Reason.NO_LEADER, ELSEWHERE);
@@ -129,6 +164,7 @@ final class Inbox {
 
     /** Refuses all commands that arrived before the monotonic time {@code before}. */
     void expire(long before, Reason reason, String detail) {
+        unpark();
         report();
         while (!waiting.isEmpty() && waiting.peek().since() - before < 0) {
             refuse(reason, detail);
@@ -137,6 +173,7 @@ final class Inbox {
 
     /** Refuses everything. */
     void clear(Reason reason, String detail) {
+        unpark();
         while (!waiting.isEmpty()) {
             refuse(reason, detail);
         }

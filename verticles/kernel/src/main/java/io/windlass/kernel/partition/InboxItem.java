@@ -15,4 +15,9 @@ sealed interface InboxItem permits WaitingCommand, PackedRun {
 
     /** Sends {@code answer} to all undecided commands of this item. */
     void refuse(Answer answer);
+
+    /** The key of the items that keep their order while one of them waits for archived rows. */
+    default Object lane() {
+        return InboxItem.class;
+    }
 }

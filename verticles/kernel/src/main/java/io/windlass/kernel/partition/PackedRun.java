@@ -2,6 +2,8 @@ package io.windlass.kernel.partition;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.packed.IncomingRun;
+import io.windlass.kernel.packed.Packed;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.RunEvent;
 import io.windlass.kernel.rule.Event;
@@ -83,6 +85,18 @@ final class PackedRun<S> implements InboxItem {
     @Override
     public int bytes() {
         return places.length * packed.commandBytes();
+    }
+
+    /**
+     * The next batch of a client follows the answer to the last, so each has its own lane. Binary frames are pipelined,
+     * and a forwarded one names no connection, so those of a tenant share a lane.
+     */
+    @Override
+    public Object lane() {
+        if (packed instanceof Packed<S> bytes) {
+            return bytes.frame(new int[] {places[0]}).caller().tenant();
+        }
+        return packed instanceof IncomingRun<S> ? InboxItem.super.lane() : this;
     }
 
     boolean isDecided() {

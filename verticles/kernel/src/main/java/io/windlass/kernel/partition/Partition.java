@@ -104,7 +104,7 @@ public final class Partition implements Consensus.Listener {
         builder = new FrameBuilder(codec, this::writableFormat, limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         archivist.whenMoved(inbox::forgetNear);
-        this.fetching = new Fetching(tables.ageing().decided(), archivist, tickLater, this::giveUp);
+        this.fetching = new Fetching(tables.ageing().decided(), archivist, inbox, tickLater, this::giveUp);
         this.decider = new Decider(builder, inbox, lookup, fetching, limits, tickLater, observer);
         this.inFlight = new InFlight(consensus, world, observer, this::tick);
         this.committed = new Moment(number, 0, 0);
@@ -137,7 +137,7 @@ public final class Partition implements Consensus.Listener {
         guarded(() -> {
             while (phase == Phase.LEADING
                     && upkeep.hasRoom(fetching)
-                    && !inbox.isEmpty()
+                    && inbox.hasNext()
                     && decider.hasRoom()
                     && inFlight.hasRoom(limits, inbox.commands(), decider.hasSteps())) {
                 decideFrame();
