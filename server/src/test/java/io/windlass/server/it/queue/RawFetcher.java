@@ -2,6 +2,7 @@ package io.windlass.server.it.queue;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -25,7 +26,7 @@ final class RawFetcher implements AutoCloseable {
     RawFetcher(int port) throws IOException {
         socket.setReceiveBufferSize(1 << 16);
         socket.setSoTimeout(60_000);
-        socket.connect(new InetSocketAddress("127.0.0.1", port));
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
 
     void ask(long offset) throws IOException {

@@ -118,6 +118,7 @@ final class MappedView implements ReferenceOwner, MappingLease.Mapping, Closeabl
      * HotSpot cuts a copy short at a failed page, and throws the InternalError only when the thread next calls its
      * runtime: that may be after the write was acknowledged. Making an array of two dimensions is such a call.
      */
+    @SuppressWarnings("ReachabilityFenceUsage") // The fence only keeps the allocation from being removed.
     private static void raisePageFault(int count) {
         Reference.reachabilityFence(new byte[0][count]);
     }

@@ -1,12 +1,12 @@
 package io.windlass.edge.request;
 
-import io.windlass.kernel.format.FormatFeature;
 import io.vertx.core.Vertx;
 import io.windlass.edge.access.Caller;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
@@ -51,8 +51,15 @@ public final class SingleRequests<S> {
      * @param onReply must not throw
      * @param generalPath runs in its place if the partition's format has to be raised first
      */
-public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply, Runnable generalPath) {
-Consumer<Reply> receiver = reply -> { if (FormatFeature.TOO_NEW.equals(reply.answer())) { generalPath.run(); } else { onReply.accept(reply); } };
+    public boolean offer(
+            Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply, Runnable generalPath) {
+        Consumer<Reply> receiver = reply -> {
+            if (FormatFeature.TOO_NEW.equals(reply.answer())) {
+                generalPath.run();
+            } else {
+                onReply.accept(reply);
+            }
+        };
         return item.service().hasOnePartition(item.feature())
                 && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
                         .offer(body, key, receiver);

@@ -123,6 +123,7 @@ public final class LogReader implements Closeable {
     }
 
     /** A part of the payload that was just borrowed, as a {@link DiskReader#slice} if its file gives one. */
+    @SuppressWarnings("ByteBufferBackingArray") // A borrowed block is allocated, so it has no offset.
     public Optional<ByteBuffer> slice(ByteBuffer part) {
         if (part.array() != block.array()) {
             return Optional.empty();

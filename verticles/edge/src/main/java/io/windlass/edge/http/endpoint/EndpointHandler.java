@@ -12,7 +12,6 @@ import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.request.EndpointCall;
 import io.windlass.edge.request.SingleRequests;
-import io.windlass.edge.stream.StreamThreads;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.feature.Feature;
@@ -88,6 +87,8 @@ public record EndpointHandler<S>(
         return call.endpoint().method().hasBody();
     }
 
-/** The memory for large answers. */
-MemoryPool replies() { return shared.replies(call.feature()); }
+    /** The memory for large answers. */
+    MemoryPool replies() {
+        return shared.replies(call.feature());
+    }
 }

@@ -98,7 +98,8 @@ public final class EventFollower<S> {
             return;
         }
         if (thread.isEmpty() && filter.isPresent()) {
-            thread = handler.shared().streams()
+            thread = handler.shared()
+                    .streams()
                     .of(handler.call().feature(), handler.call().service(), handler.replies());
             thread.ifPresent(own -> own.open(filter.get()));
         }

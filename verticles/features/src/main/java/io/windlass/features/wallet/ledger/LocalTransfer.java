@@ -1,10 +1,10 @@
 package io.windlass.features.wallet.ledger;
 
-import io.windlass.base.wire.Source;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.LittleEndian;
 import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
@@ -60,14 +60,16 @@ public final class LocalTransfer implements Event<Wallets> {
     }
 
     /** Returns {@code plain} with the note of its tail, if that has one. */
-public static Transfer withNote(Transfer plain, byte[] tails, int start, int end) {
-if (start == end || (tails[start] & Transfer.NOTED) == 0) { return plain; }
-Source tail = new Source(tails);
-tail.position(start);
-return Transfer.read(tail, (tenant, id) -> id.equals(plain.from().text()) ? plain.from() : plain.to());
-}
+    public static Transfer withNote(Transfer plain, byte[] tails, int start, int end) {
+        if (start == end || (tails[start] & Transfer.NOTED) == 0) {
+            return plain;
+        }
+        Source tail = new Source(tails);
+        tail.position(start);
+        return Transfer.read(tail, (tenant, id) -> id.equals(plain.from().text()) ? plain.from() : plain.to());
+    }
 
-/** Begins the next transfer, which has a positive amount and so far no tail. */
+    /** Begins the next transfer, which has a positive amount and so far no tail. */
     public LocalTransfer begin(long newIdHigh, long newIdLow, long newAmount) {
         idHigh = newIdHigh;
         idLow = newIdLow;

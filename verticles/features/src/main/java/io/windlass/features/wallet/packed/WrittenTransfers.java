@@ -2,7 +2,6 @@ package io.windlass.features.wallet.packed;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
-import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Begun;
@@ -34,7 +33,6 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-
 
 /**
  * The transfers of a JSON batch, which name accounts by id: words, and a {@linkplain LocalTransfer tail} for texts. A
