@@ -7,12 +7,12 @@ import java.util.Locale;
 /** The cost of each operation, and the percentage by which it may rise. A gain lowers its value here. */
 enum Cost {
     // Bytes that all threads of a default node allocate for one operation.
-    BINARY_TRANSFER_ALLOCATED(1_010, 15),
-    JSON_TRANSFER_ALLOCATED(2_190, 15),
-    DESCRIBED_TRANSFER_ALLOCATED(3_420, 15),
-    SINGLE_TRANSFER_ALLOCATED(19_200, 15),
-    ZINCRBY_ALLOCATED(5_620, 15),
-    STREAMED_EVENT_ALLOCATED(6_990, 15),
+    BINARY_TRANSFER_ALLOCATED(450, 15),
+    JSON_TRANSFER_ALLOCATED(1_610, 15),
+    DESCRIBED_TRANSFER_ALLOCATED(2_980, 15),
+    SINGLE_TRANSFER_ALLOCATED(16_500, 15),
+    ZINCRBY_ALLOCATED(3_220, 15),
+    STREAMED_EVENT_ALLOCATED(790, 15),
 
     // The log of a node, without the headers of frames.
     LOCAL_TRANSFER_LOG_BYTES(96, 1),

@@ -28,19 +28,19 @@ class PageChannelTest {
             byte[] model = new byte[BYTES];
             Files.write(path, model);
             try (PageChannel channel = open(path, past);
-                    MappedView view = new MappedView(path, BYTES)) {
+                    MappedView view = MappedView.writable(path, BYTES)) {
                 if (zerosKnown) {
                     channel.holdsZeros();
                 }
                 int at = 0;
                 while (at < BYTES) {
-                    at += write(channel, model, at, random);
+                    at += write(channel, view, model, at, random);
                     if (random.nextInt(4) == 0 && at < BYTES) {
-                        write(channel, model, before(at, random), random);
+                        write(channel, view, model, before(at, random), random);
                     }
                     int from = random.nextInt(BYTES - 100);
                     ByteBuffer seen = ByteBuffer.allocateDirect(100);
-                    view.copy(from, seen, 100);
+                    view.read(from, seen, 100);
                     assertEquals(ByteBuffer.wrap(model, from, 100), seen.flip(), "seed " + seed);
                 }
                 channel.force(false);
@@ -60,13 +60,17 @@ class PageChannelTest {
     }
 
     /** Writes mostly little and sometimes much; returns how much. */
-    private static int write(PageChannel channel, byte[] model, int at, Random random) throws IOException {
+    private static int write(PageChannel channel, MappedView view, byte[] model, int at, Random random)
+            throws IOException {
         int count = Math.min(1 + random.nextInt(1 << (10 + random.nextInt(12))), BYTES - at);
         byte[] content = new byte[count];
         random.nextBytes(content);
         switch (random.nextInt(6)) {
             case 0 -> channel.writeCached(ByteBuffer.wrap(content), at);
-            case 1 -> channel.writeMapped(ByteBuffer.wrap(content), at);
+            case 1 -> {
+                view.write(at, ByteBuffer.wrap(content));
+                channel.noteMappedWrite(at + count);
+            }
             default -> channel.write(ByteBuffer.wrap(content), at);
         }
         System.arraycopy(content, 0, model, at, count);
