@@ -38,7 +38,7 @@ class PageChannelTest {
                     if (random.nextInt(4) == 0 && at < BYTES) {
                         write(channel, view, model, before(at, random), random);
                     }
-                    int from = random.nextInt(BYTES - 100);
+                    int from = random.nextInt((int) view.bytes() - 100);
                     ByteBuffer seen = ByteBuffer.allocateDirect(100);
                     view.read(from, seen, 100);
                     assertEquals(ByteBuffer.wrap(model, from, 100), seen.flip(), "seed " + seed);
@@ -65,13 +65,14 @@ class PageChannelTest {
         int count = Math.min(1 + random.nextInt(1 << (10 + random.nextInt(12))), BYTES - at);
         byte[] content = new byte[count];
         random.nextBytes(content);
-        switch (random.nextInt(6)) {
-            case 0 -> channel.writeCached(ByteBuffer.wrap(content), at);
-            case 1 -> {
-                view.write(at, ByteBuffer.wrap(content));
-                channel.noteMappedWrite(at + count);
-            }
-            default -> channel.write(ByteBuffer.wrap(content), at);
+        int way = random.nextInt(6);
+        if (way == 0) {
+            channel.writeCached(ByteBuffer.wrap(content), at);
+        } else if (way == 1 && at + count <= view.bytes()) {
+            view.write(at, ByteBuffer.wrap(content));
+            channel.noteMappedWrite(at + count);
+        } else {
+            channel.write(ByteBuffer.wrap(content), at);
         }
         System.arraycopy(content, 0, model, at, count);
         return count;

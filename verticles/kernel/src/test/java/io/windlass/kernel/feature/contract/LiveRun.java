@@ -3,6 +3,7 @@ package io.windlass.kernel.feature.contract;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -170,12 +171,14 @@ public final class LiveRun<S> {
         if (usual.isPresent()) {
             Event<S> event = usual.get();
             Command<S> command = ((Read.Good<Command<S>>) read).value();
-            assertEquals(
-                    List.of(event), ((Outcome.Logged<S>) command.decide(readOnly, moment)).events(), "not as usual");
-            submit(command);
-            Entry entry = log.get(log.size() - 1);
-            assertArrayEquals(entry.bytes(), messages.roundTrip(event.compact()), "not the usual bytes");
+            List<Event<S>> events = ((Outcome.Logged<S>) command.decide(readOnly, moment)).events();
+            assertEquals(List.of(event.type()), events.stream().map(Event::type).toList(), "not as usual");
+            // The packed event may be a view of the rows, so it is written before they change.
+            Sink written = new Sink(0);
+            event.compact().write(written);
             packed.logged(index, event, moment);
+            submit(command);
+            assertArrayEquals(log.get(log.size() - 1).bytes(), written.toBytes(), "not the usual bytes");
         } else if (read instanceof Read.Good<Command<S>> good) {
             Answer answer = submit(good.value());
             packed.answered(index, answer, replayed);
