@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.server.it.harness.BackupProcess;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Launch;
 import io.windlass.server.it.harness.Redis;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Data that a released version has written opens whole (T51): everything reads as it did, and a
@@ -77,6 +80,13 @@ class ReleasedDataIT {
             }
             assertEquals(List.of(":0", ":1"), redis.send(List.of("PERSIST user:1", "PERSIST user:2")));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2", "3", "3-keys"})
+    void everyLoggedCommandIsDecidedAsItWas(String format) throws Exception {
+        unpack("/released/format-" + format + ".zip");
+        BackupProcess.replay("--data", data.toString(), "--diff").done();
     }
 
     private static Client client(RunningServer server, String key) {

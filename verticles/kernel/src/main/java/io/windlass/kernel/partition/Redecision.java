@@ -13,6 +13,7 @@ import io.windlass.kernel.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides logged commands again with the present rules, each on the rows that it was decided on,
@@ -114,11 +115,9 @@ public final class Redecision {
      */
     private static <S> int matching(Outcome.Logged<S> outcome, List<EventCodec.Found<?>> logged) {
         for (List<Event<S>> events : List.of(outcome.events(), outcome.fallback())) {
-            if (logged.stream()
-                    .limit(events.size())
-                    .map(found -> found.event().compact())
-                    .toList()
-                    .equals(events.stream().map(Event::compact).toList())) {
+            if (events.size() <= logged.size()
+                    && IntStream.range(0, events.size())
+                            .allMatch(i -> logged.get(i).event().isSameFact(events.get(i)))) {
                 return events.size();
             }
         }

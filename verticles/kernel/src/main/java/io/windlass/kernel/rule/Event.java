@@ -64,6 +64,11 @@ public interface Event<S> {
         return this;
     }
 
+    /** Whether this logged event states the same fact as {@code again}, whose layout may be newer. */
+    default boolean isSameFact(Event<?> again) {
+        return compact().equals(again.compact());
+    }
+
     /** The message number of {@link #asShown}. */
     default int shownType() {
         return type();

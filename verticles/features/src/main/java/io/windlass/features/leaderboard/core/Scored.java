@@ -7,6 +7,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.List;
@@ -106,6 +107,12 @@ public record Scored(
                 row.rules().isSpread());
         // The event ids of a leaderboard end with it.
         return event.isPresent() && !row.isDeleted() ? new ReportEvent(event.get(), score) : score;
+    }
+
+    @Override
+    public boolean isSameFact(Event<?> again) {
+        return again instanceof Scored now
+                && now.equals(new Scored(leaderboard, member, user.or(now::user), report, before, after, event));
     }
 
     static Scored read(Source source) {
