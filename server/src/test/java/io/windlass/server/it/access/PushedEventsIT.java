@@ -106,6 +106,30 @@ class PushedEventsIT {
     }
 
     @Test
+    void aFollowerResumesAfterAnEventThatItHasNotAppliedYet() throws IOException {
+        try (PlacedNodes nodes = new PlacedNodes(data, 3, "groups.money.partitions=1")) {
+            open(nodes.client(1));
+            int number = nodes.cluster(1).at("/partitions/0/leader").asInt();
+            Client leader = nodes.client(number);
+            Client follower = nodes.client(number % 3 + 1);
+            List<String> reads = List.of(
+                    "/v1/events?from=", "/v1/accounts/ann/balance?at_position=", "/v1/audit/trial-balance?cut=");
+            for (int i = 0; i < 200; i++) {
+                String position = post(leader, "/v1/transfers", leg("ann", "bob", "1"))
+                        .expect(200)
+                        .at("/position");
+                if (i % 2 == 0) {
+                    new OpenEvents(follower, "", position).close();
+                } else {
+                    follower.get(reads.get(i % reads.size()) + position).expect(200);
+                }
+            }
+            reads.forEach(
+                    read -> follower.get(read + "1:9999").problem(400, "unknown-position", "not-executed", "never"));
+        }
+    }
+
+    @Test
     void aNodeWithoutAReplicaStreamsToo() throws IOException {
         try (PlacedNodes nodes = new PlacedNodes(data, 3, "peers.replicas=1", "groups.money.partitions=1")) {
             List<OpenEvents> streams = Stream.of(1, 2, 3)

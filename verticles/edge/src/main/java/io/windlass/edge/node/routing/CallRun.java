@@ -2,6 +2,7 @@ package io.windlass.edge.node.routing;
 
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -10,6 +11,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -55,7 +57,7 @@ record CallRun<S>(
         if (verb instanceof Verb.Submit<S> submit) {
             submissions.submit(feature, submit.reader().read(request), way);
         } else if (verb instanceof Verb.Ask<S> ask) {
-            questions.ask(feature, ask.reader().read(request), Freshness.of(request), way);
+            read((freshness, then) -> questions.ask(feature, ask.reader().read(request), freshness, then), way);
         } else if (verb instanceof Verb.Prepare<S> prepare) {
             submissions.run(feature, PlanRun.orRefusal(prepare.reader().read(request)), way);
         } else if (verb instanceof Verb.Run<S> run) {
@@ -69,8 +71,22 @@ record CallRun<S>(
         } else if (verb instanceof Verb.AtDesk<S> atDesk) {
             service.desks().ask(feature, atDesk, request, way);
         } else {
-            questions.scan(feature, (Verb.Scan<S>) verb, request, way);
+            read((freshness, then) -> questions.scan(feature, (Verb.Scan<S>) verb, request, freshness, then), way);
         }
+    }
+
+    /** A position may come from a replica that is ahead of this one, so a strong read confirms that it is unknown. */
+    private void read(BiConsumer<Freshness, ReplyWay<Reply>> query, ReplyWay<Reply> way) {
+        Freshness freshness = Freshness.of(request);
+        query.accept(freshness, callers().home(reply -> {
+            if (!freshness.isStrong()
+                    && reply.answer() instanceof Malformed why
+                    && why.code().equals(Malformed.UNKNOWN_POSITION)) {
+                way.attempt(() -> query.accept(Freshness.NEWEST, way));
+            } else {
+                way.accept(reply);
+            }
+        }));
     }
 
     private void relay(Reply elsewhere, Consumer<Reply> then) {

@@ -49,12 +49,13 @@ record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Suppl
     }
 
     /** Reads all rows of all partitions, as they are or as they were. */
-    <S> void scan(Feature<S> feature, Verb.Scan<S> scan, Request request, ReplyWay<Reply> onReply) {
+    <S> void scan(
+            Feature<S> feature, Verb.Scan<S> scan, Request request, Freshness freshness, ReplyWay<Reply> onReply) {
         Optional<Verb.Gathering<S>> past = scan.past().apply(request);
         if (past.isPresent()) {
-            ask(feature, Read.good(past.get()), Freshness.of(request), onReply);
+            ask(feature, Read.good(past.get()), freshness, onReply);
         } else {
-            ScanRun.start(this, scan.survey().apply(request), groups.of(feature), Freshness.of(request), onReply);
+            ScanRun.start(this, scan.survey().apply(request), groups.of(feature), freshness, onReply);
         }
     }
 
