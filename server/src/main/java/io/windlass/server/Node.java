@@ -118,8 +118,7 @@ final class Node {
     }
 
     private List<Feature<?>> features(Features.Maker maker) {
-        var payments =
-                config.payments().settings(() -> address, () -> service.format().inUse());
+        var payments = config.payments().settings(() -> address);
         return engines.queue().behind(maker.with(engines.sets(), live.friends(), payments));
     }
 
@@ -164,8 +163,8 @@ final class Node {
                 .compose(port -> startPeers()
                         .compose(done -> partitions.deploy())
                         .compose(done -> data.complete(partitions.placement()::isReplicated))
-                        .compose(done -> alignShared())
                         .compose(done -> upgrade.atStart(config, partitions, vertx))
+                        .compose(done -> alignShared())
                         .onSuccess(done -> service.open())
                         .compose(done -> partitions.deployOthers())
                         .onSuccess(done -> metrics.start(port))

@@ -12,7 +12,6 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -44,8 +43,8 @@ public record PaymentConfig(
                 settings.text(Setting.PSP).equals("sandbox"));
     }
 
-    /** Settings of payments, for a node that listens on {@code own} and writes {@code format}. */
-    public PaymentSettings settings(Supplier<String> own, IntSupplier format) {
+    /** Settings of payments, for a node that listens on {@code own}. */
+    public PaymentSettings settings(Supplier<String> own) {
         return new PaymentSettings(
                 () -> url.isEmpty() ? own.get() : url,
                 webhooks,
@@ -53,8 +52,7 @@ public record PaymentConfig(
                 stripe,
                 nightly,
                 new SecureRandom()::nextLong,
-                hasSandbox,
-                () -> format.getAsInt() >= PaymentSettings.FORMAT);
+                hasSandbox);
     }
 
     private static Optional<LocalTime> nightly(Settings settings) {

@@ -56,8 +56,7 @@ public record ClusterAdmin(
         if (!view.isPlaced() && replicas == 0) {
             return Future.succeededFuture(moves(isDryRun, List.of()));
         }
-        var obstacle = RebalanceObstacle.find(
-                view, config.peers().placement(), service.format().inUse(), isReachable);
+        var obstacle = RebalanceObstacle.find(view, config.peers().placement(), isReachable);
         if (obstacle.isPresent()) {
             return obstacle.get().isPassing() && looks > 0
                     ? Vertx.currentContext().owner().timer(LOOK_MILLIS).compose(due -> rebalance(isDryRun, looks - 1))

@@ -2,7 +2,6 @@ package io.windlass.server.partitions;
 
 import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.kernel.placement.ClusterView;
-import io.windlass.kernel.placement.Placement;
 import io.windlass.kernel.placement.ReplicaHost;
 import io.windlass.kernel.raft.ReplicaPlacement;
 import io.windlass.server.replica.PartitionFailure;
@@ -91,12 +90,5 @@ final class PlacementHost implements ReplicaHost {
     @Override
     public String cluster() {
         return peers.map(PeerNetwork::ownData).orElse("");
-    }
-
-    @Override
-    public boolean hasOlderPeer() {
-        return peers.stream()
-                .flatMap(network -> network.formats().values().stream())
-                .anyMatch(format -> format > 0 && format < Placement.FORMAT);
     }
 }

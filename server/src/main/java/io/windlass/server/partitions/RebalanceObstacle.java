@@ -2,7 +2,6 @@ package io.windlass.server.partitions;
 
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.placement.ClusterView;
 import io.windlass.kernel.placement.PlacedNode;
 import io.windlass.kernel.placement.Placement;
@@ -19,11 +18,7 @@ import java.util.stream.Stream;
  * @param isPassing whether it ends by itself within a moment
  */
 record RebalanceObstacle(Unavailable answer, boolean isPassing) {
-    static Optional<RebalanceObstacle> find(
-            ClusterView view, PlacementSettings own, int format, Predicate<String> isReachable) {
-        if (!view.isPlaced() && format < Placement.FORMAT) {
-            return Optional.of(new RebalanceObstacle(FormatFeature.TOO_NEW, false));
-        }
+    static Optional<RebalanceObstacle> find(ClusterView view, PlacementSettings own, Predicate<String> isReachable) {
         Placement placement = view.placement();
         return Stream.of(own.nodes(), placement.nodes().keySet(), view.reports().keySet())
                 .flatMap(Collection::stream)

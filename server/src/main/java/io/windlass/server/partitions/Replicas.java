@@ -61,7 +61,7 @@ public record Replicas(
                 features.stream().filter(one -> one.group().equals(group)).toList();
         List<Feature<?>> all = new ArrayList<>(own);
         all.add(FormatFeature.ONLY);
-        if (own.stream().anyMatch(one -> one.toldFrom() > 0)) {
+        if (own.stream().anyMatch(Feature::isExported)) {
             all.add(ExportFeature.ONLY);
         }
         return all;

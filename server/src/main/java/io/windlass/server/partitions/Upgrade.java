@@ -10,11 +10,12 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.placement.Placement;
 import io.windlass.server.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Raises the event format to the newest that all nodes can read.
@@ -23,30 +24,23 @@ import java.util.Optional;
  * @param service applies the change to all partitions
  */
 public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
+    private static final Logger LOG = LoggerFactory.getLogger(Upgrade.class);
     private static final long PAUSE_MILLIS = 100;
-
-    /** The format of transfers between partitions, and of the wallet's Kafka export. */
-    private static final int WALLET_FORMAT = 2;
+    private static final long WARNING_MILLIS = 10_000;
 
     /** The events that a partition of money logs by itself when it is created. */
     private static final long GENESIS_EVENTS = 1;
 
     /**
-     * Raises the format where no operator has to agree: to the newest for new data, and otherwise
-     * as far as the wallet needs on a standalone node or for its Kafka export. Completes after the
-     * first attempt, and retries in the background until all nodes have reported their formats.
+     * Raises the format where no operator has to agree: to the newest for new data, and otherwise to the oldest that
+     * this build writes. Completes when the cluster writes at least that.
      */
     public Future<Void> atStart(NodeConfig config, NodePartitions partitions, Vertx vertx) {
-        boolean isSplit = peers.isEmpty() && config.money().partitions() > 1;
-        if ((peers.isPresent() || isSplit) && isNew(partitions)) {
-            return retry(FormatFeature.NEWEST, vertx);
-        }
-        if (partitions.cluster().isPlaced() && service.format().inUse() < Placement.FORMAT) {
-            return retry(Placement.FORMAT, vertx);
-        }
-        return isSplit || config.ledger().isPresent() || config.businessEvents().isPresent()
-                ? retry(WALLET_FORMAT, vertx)
-                : Future.succeededFuture();
+        boolean isTracked = peers.isPresent() || config.money().partitions() > 1;
+        Future<Void> begun = isTracked && isNew(partitions) ? raiseNewData(vertx) : Future.succeededFuture();
+        long warning = vertx.setPeriodic(WARNING_MILLIS, timer -> warn());
+        return begun.compose(done -> Future.<Void>future(raised -> raiseOldData(vertx, raised)))
+                .onComplete(done -> vertx.cancelTimer(warning));
     }
 
     /** A node with a replaced disk is new as well, but has copied the history of the others. */
@@ -56,14 +50,48 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 && partitions.standings().stream().allMatch(replica -> replica.sequence() <= GENESIS_EVENTS);
     }
 
-    private Future<Void> retry(int formatMax, Vertx vertx) {
-        return raise(formatMax)
-                .onSuccess(answer -> {
+    /** Completes after the first attempt, and retries until all nodes have reported their formats. */
+    private Future<Void> raiseNewData(Vertx vertx) {
+        return raise().onSuccess(answer -> {
                     if (answer instanceof Unavailable) {
-                        vertx.setTimer(PAUSE_MILLIS, timer -> retry(formatMax, vertx));
+                        vertx.setTimer(PAUSE_MILLIS, timer -> raiseNewData(vertx));
                     }
                 })
                 .mapEmpty();
+    }
+
+    private void raiseOldData(Vertx vertx, Promise<Void> raised) {
+        Runnable again = () -> vertx.setTimer(PAUSE_MILLIS, timer -> raiseOldData(vertx, raised));
+        if (service.format().inUse() >= FormatFeature.OLDEST_WRITTEN) {
+            raised.complete();
+        } else if (awaited(formats()).isEmpty()) {
+            service.raise(FormatFeature.OLDEST_WRITTEN, isDone -> again.run());
+        } else {
+            again.run();
+        }
+    }
+
+    /**
+     * The nodes that keep old data from being raised. One that has not answered may be too old. That matters only
+     * beside a node of the previous release, which would send it the new events; this build refuses it.
+     */
+    static List<String> awaited(Map<String, Integer> formats) {
+        boolean isMixed = formats.values().stream().anyMatch(format -> format > 0 && format < FormatFeature.NEWEST);
+        return isMixed ? below(formats, FormatFeature.OLDEST_WRITTEN) : List.of();
+    }
+
+    private void warn() {
+        List<String> awaited = awaited(formats());
+        if (!awaited.isEmpty()) {
+            LOG.warn(
+                    "the cluster writes format {}, which this version only reads: start the nodes {} on this version",
+                    service.format().inUse(),
+                    awaited);
+        }
+    }
+
+    private Map<String, Integer> formats() {
+        return peers.map(PeerNetwork::formats).orElse(Map.of());
     }
 
     /**
@@ -71,7 +99,7 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
      */
     public Future<Answer> start() {
         return service.isOpen()
-                ? raise(FormatFeature.NEWEST)
+                ? raise()
                 : Future.succeededFuture(new Unavailable(Reason.STARTING, "the node is starting"));
     }
 
@@ -82,9 +110,9 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
                 .toList();
     }
 
-    private Future<Answer> raise(int formatMax) {
-        Map<String, Integer> others = peers.map(PeerNetwork::formats).orElse(Map.of());
-        int format = others.values().stream().reduce(formatMax, Math::min);
+    private Future<Answer> raise() {
+        Map<String, Integer> others = formats();
+        int format = others.values().stream().reduce(FormatFeature.NEWEST, Math::min);
         if (format == 0) {
             return Future.succeededFuture(new Unavailable(
                     Reason.STARTING,
@@ -95,7 +123,7 @@ public record Upgrade(Optional<PeerNetwork> peers, NodeService service) {
             String detail = "the cluster writes format " + inUse + ", upgrade the nodes that read less: ";
             return Future.succeededFuture(new Unavailable(Reason.STARTING, detail + others));
         }
-        List<String> older = below(others, formatMax);
+        List<String> older = below(others, FormatFeature.NEWEST);
         Document done = out -> {
             out.number("format", format);
             if (!older.isEmpty()) {

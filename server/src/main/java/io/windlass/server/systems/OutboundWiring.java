@@ -21,8 +21,6 @@ import java.util.List;
  * @param egress the way to other programs
  */
 public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> features, EgressSettings egress) {
-    private static final int RETENTION_FORMAT = 3;
-
     /** Calls to other programs and to the systems of the node. */
     public Outside calls() {
         return new OutsideCalls(new HttpCalls(vertx, egress), new NodeCalls(features, service), WebhooksFeature::call);
@@ -43,8 +41,6 @@ public record OutboundWiring(Vertx vertx, NodeService service, List<Feature<?>> 
     /** The same log, as the retention of samples needs it. */
     SharedRetention.Log retentionLog() {
         return new SharedRetention.Log(
-                alertEntries(),
-                () -> service.writes(RETENTION_FORMAT),
-                () -> service.knows(Features.find(features, AlertsFeature.class)));
+                alertEntries(), () -> service.knows(Features.find(features, AlertsFeature.class)));
     }
 }

@@ -111,7 +111,7 @@ public final class ProductionCluster implements AutoCloseable {
     /** Starts all nodes with changed settings or another build, and waits until they are ready. */
     public void start(UnaryOperator<Launch> change) throws IOException {
         for (int node : NODES) {
-            running.put(node, change.apply(launches.get(node - 1)).start());
+            begin(node, change);
         }
         // The others would wait in vain for a node that has ended, and their output does not say why.
         Await.until(() -> running.values().stream().anyMatch(server -> server.isReady() || !server.isAlive()));
@@ -121,10 +121,20 @@ public final class ProductionCluster implements AutoCloseable {
 
     /** Stops a node cleanly, and starts it with changed settings or another build. */
     public void restart(int node, UnaryOperator<Launch> change) throws IOException {
+        stop(node);
+        begin(node, change).awaitReady();
+    }
+
+    /** Stops a node cleanly. */
+    public void stop(int node) {
         RunningServer old = running.get(node);
         assertEquals(0, old.terminate(), old::stderr);
+    }
+
+    /** Starts a node, and does not wait for it. */
+    public RunningServer begin(int node, UnaryOperator<Launch> change) throws IOException {
         running.put(node, change.apply(launches.get(node - 1)).start());
-        running.get(node).awaitReady();
+        return running.get(node);
     }
 
     /** Fails if a node has ended, or has logged a bug or a stopped partition since its start. */

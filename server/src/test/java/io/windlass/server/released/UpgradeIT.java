@@ -3,7 +3,7 @@ package io.windlass.server.released;
 import static io.windlass.server.production.ProductionCluster.NODES;
 import static io.windlass.server.production.ProductionCluster.OPERATOR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.base.client.Await;
@@ -11,6 +11,7 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.server.it.harness.Client;
 import io.windlass.server.it.harness.Got;
 import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
 import io.windlass.server.production.MainFlow;
 import io.windlass.server.production.ProductionCluster;
 import java.io.IOException;
@@ -22,14 +23,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Upgrades a cluster of each released version node by node, as the manual says, under traffic of
- * every system. One node goes back on the way, and old and new nodes take turns to lead.
- */
+/** Upgrades a cluster of each released version as the manual says, under traffic of every system. */
 @Tag("release")
 @Tag("upgrades")
 class UpgradeIT {
@@ -43,6 +43,7 @@ class UpgradeIT {
 
     private ProductionCluster cluster;
     private Release release;
+    private UnaryOperator<Launch> newer;
 
     /** Whether a node of the old version is left. */
     private boolean isMixed = true;
@@ -55,37 +56,79 @@ class UpgradeIT {
 
     /** With one partition, format 2 nodes served most systems without ever raising the format. */
     @ParameterizedTest
-    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1", "FORMAT_3, 4", "FORMAT_3, 1"})
-    void noNodeEndsAndNoAcknowledgedWriteIsLost(Release from, int partitions) throws Exception {
+    @CsvSource({"FORMAT_1, 4", "FORMAT_2, 4", "FORMAT_2, 1"})
+    void allNodesOfAnOlderReleaseRestartOnThisBuild(Release from, int partitions) throws Exception {
+        start(from, partitions);
+
+        cluster.close();
+        cluster.start(newer);
+
+        finish();
+    }
+
+    @Test
+    void aNewNodeInAClusterOfFormat2NamesTheNodeThatItWaitsFor() throws Exception {
+        start(Release.FORMAT_2, 4);
+        cluster.restart(2, launchOf(Release.FORMAT_3));
+        cluster.stop(3);
+        cluster.stop(1);
+
+        RunningServer waiting = cluster.begin(1, newer);
+        Await.until(waiting::stderr, log -> log.contains("start the nodes [3] on this version"));
+        assertFalse(waiting.isReady());
+        cluster.client(2, OPERATOR).get("/v1/info").has("/format", "2");
+
+        cluster.begin(3, newer).awaitReady();
+        waiting.awaitReady();
+        cluster.restart(2, newer);
+        finish();
+    }
+
+    /** One node goes back on the way, and old and new nodes take turns to lead. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 1})
+    void thePreviousReleaseUpgradesNodeByNode(int partitions) throws Exception {
+        start(Release.FORMAT_3, partitions);
+
+        upgrade(1);
+        upgraded.remove(1);
+        cluster.restart(1, launchOf(release));
+        awaitTraffic();
+        upgrade(1);
+        upgrade(2);
+        Client operator = cluster.client(1, OPERATOR);
+        Got held = operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + release.format());
+        assertEquals(1, held.json().path("held_back_by").size(), held::body);
+        cluster.restart(3, newer);
+        finish();
+    }
+
+    private void start(Release from, int partitions) throws Exception {
         release = from;
+        newer = launch -> launch.with("groups.money.partitions=" + partitions);
         cluster = new ProductionCluster(directory);
-        Path checkout = from.checkout();
-        UnaryOperator<Launch> newer = launch -> launch.with("groups.money.partitions=" + partitions);
-        // With several event loops, 0.2.0 often fails to open its binary port with TLS.
-        UnaryOperator<Launch> older = launch -> newer.apply(launch)
-                .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=2")
-                .from(checkout);
-        cluster.start(older);
+        cluster.start(launchOf(from));
         for (MainFlow flow : MainFlow.values()) {
             traffic.add(new FlowTraffic(flow, () -> serving(flow)));
         }
         awaitTraffic();
+    }
 
-        upgrade(1, newer);
-        upgraded.remove(1);
-        cluster.restart(1, older);
-        awaitTraffic();
-        upgrade(1, newer);
-        upgrade(2, newer);
-        Client operator = cluster.client(1, OPERATOR);
-        Got held = operator.post("/v1/cluster/format", "").expect(200).has("/format", "" + from.format());
-        assertEquals(1, held.json().path("held_back_by").size(), held::body);
+    private UnaryOperator<Launch> launchOf(Release older) throws IOException {
+        Path checkout = older.checkout();
+        // With several event loops, 0.2.0 often fails to open its binary port with TLS.
+        return launch -> newer.apply(launch)
+                .withVariable("JDK_JAVA_OPTIONS=-XX:ActiveProcessorCount=2")
+                .from(checkout);
+    }
+
+    /** Raises the format once all nodes run this build, and checks every acknowledged write. */
+    private void finish() {
         isMixed = false;
-        cluster.restart(3, newer);
-        upgraded.add(3);
-
+        upgraded.addAll(NODES);
+        Client operator = cluster.client(1, OPERATOR);
+        operator.get("/v1/info").has("/format", "" + FormatFeature.OLDEST_WRITTEN);
         String newest = Integer.toString(FormatFeature.NEWEST);
-        assertTrue(operator.get("/v1/info").json().path("format").asInt() < FormatFeature.NEWEST);
         Await.untilAsserted(() -> operator.post("/v1/cluster/format", "").has("/format", newest));
         awaitTraffic();
         traffic.forEach(FlowTraffic::stop);
@@ -93,7 +136,7 @@ class UpgradeIT {
     }
 
     /** Upgrades a node, and waits for traffic while it follows and while it leads. */
-    private void upgrade(int node, UnaryOperator<Launch> newer) throws IOException {
+    private void upgrade(int node) throws IOException {
         cluster.restart(node, newer);
         upgraded.add(node);
         awaitTraffic();

@@ -2,6 +2,7 @@ package io.windlass.server.restart;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.answer.Answer;
@@ -12,9 +13,7 @@ import io.windlass.kernel.format.RaiseFormat;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
-import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.simulation.SimulatedDisk;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class FormatTest {
     private final Remarks remarks = new Remarks();
     private final SimulatedDisk disk = new SimulatedDisk(() -> 0);
-    private final Machine machine = new Machine(disk, Limits.State.DEFAULT, List.of(remarks, FormatFeature.ONLY));
+    private final Machine machine = new Machine(
+            disk, Limits.State.DEFAULT, List.of(new WebhooksFeature(() -> 1, Set.of()), remarks, FormatFeature.ONLY));
 
     @Test
     void anEventOfANewFormatIsWrittenWhenThatIsRaised() {
@@ -33,7 +33,7 @@ class FormatTest {
         assertInstanceOf(Unavailable.class, submit(remarks, new Remarks.Remark()));
         assertEquals(0, machine.partition().committed().sequence());
         // when
-        submit(FormatFeature.ONLY, new RaiseFormat(2));
+        submit(FormatFeature.ONLY, new RaiseFormat(FormatFeature.NEWEST));
         // then
         assertInstanceOf(Answer.Accepted.class, submit(remarks, new Remarks.Remark()));
         assertEquals(2, machine.partition().committed().sequence());
@@ -53,7 +53,7 @@ class FormatTest {
 
     @Test
     void aRaiseIsReportedToTheNode() {
-        machine.boot();
+        machine.withoutOtherPartitions().boot();
         assertEquals(1, machine.clusterFormat());
         submit(FormatFeature.ONLY, new RaiseFormat(3));
         assertEquals(3, machine.clusterFormat());
@@ -61,51 +61,32 @@ class FormatTest {
 
     @Test
     void aPartitionThatWasNeverRaisedWritesTheFormatOfTheOthers() {
-        machine.boot().formatInUse(2);
+        machine.boot().formatInUse(FormatFeature.NEWEST);
         assertInstanceOf(Answer.Accepted.class, submit(remarks, new Remarks.Remark()));
     }
 
     @Test
-    void aFeatureThatAReleaseWroteWithoutARaiseKeepsWorking() {
-        Feature<?> webhooks = new WebhooksFeature(() -> 1, Set.of());
-        assertEquals(FormatFeature.TOO_NEW, putWebhook(webhooks, "w1"));
-        assertInstanceOf(Answer.Accepted.class, putWebhook(inFirstFormat(webhooks), "w1"));
-        assertEquals(2, restart(webhooks).clusterFormat(), "before it decides anything");
-        assertInstanceOf(Answer.Accepted.class, putWebhook(webhooks, "w2"));
+    void olderDataDecidesNothingButTheRaise() {
+        machine.withoutOtherPartitions().boot();
+        submit(FormatFeature.ONLY, new RaiseFormat(2));
+        String detail = assertInstanceOf(Unavailable.class, putWebhook()).detail();
+        assertTrue(detail.endsWith("start all nodes on this version"), detail);
+
+        submit(FormatFeature.ONLY, new RaiseFormat(FormatFeature.OLDEST_WRITTEN));
+
+        assertInstanceOf(Answer.Accepted.class, putWebhook());
     }
 
-    private Machine restart(Feature<?> webhooks) {
-        disk.kill();
-        disk.restart();
-        return new Machine(disk, Limits.State.DEFAULT, List.of(webhooks, FormatFeature.ONLY)).boot();
-    }
-
-    private Answer putWebhook(Feature<?> webhooks, String id) {
-        return restart(webhooks)
-                .call(
+    private Answer putWebhook() {
+        return machine.call(
                         "PUT /v1/webhooks/{webhook_id}",
                         "webhook_id",
-                        id,
+                        "w1",
                         "url",
                         "https://shop.example/",
                         "events",
                         List.of("shop.opened"))
                 .answer();
-    }
-
-    /** The feature as the format 2 release declared it. */
-    private static Feature<?> inFirstFormat(Feature<?> feature) {
-        List<?> events = feature.events().stream()
-                .map(type -> new MessageType<>(type.number(), type.version(), 1, type.name(), type.reader()))
-                .toList();
-        return (Feature<?>) Proxy.newProxyInstance(
-                Feature.class.getClassLoader(),
-                new Class<?>[] {Feature.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "events" -> events;
-                    case "equals" -> proxy == arguments[0];
-                    default -> method.invoke(feature, arguments);
-                });
     }
 
     private <S> Answer submit(Feature<S> feature, Command<S> command) {

@@ -6,6 +6,8 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Headroom;
@@ -50,7 +52,7 @@ public final class Machine implements PartitionObserver {
     private long memoryBytes;
     private boolean ready;
     private boolean failed;
-    private int clusterFormat;
+    private int clusterFormat = FormatFeature.OLDEST_WRITTEN;
 
     /** Creates a machine without starting it. */
     public Machine(Disk disk, Limits.State state) {
@@ -306,6 +308,12 @@ public final class Machine implements PartitionObserver {
         if (table.getClass().getName().startsWith(features.get(0).getClass().getPackageName())) {
             shared = table;
         }
+    }
+
+    /** Knows only the format that its own log shows. */
+    Machine withoutOtherPartitions() {
+        clusterFormat = Formats.FIRST;
+        return this;
     }
 
     @Override

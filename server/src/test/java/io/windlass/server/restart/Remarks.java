@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.MessageType;
@@ -13,7 +14,7 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
 
-/** A stateless test feature whose only event needs the second log format. */
+/** A stateless test feature whose only event needs the newest log format. */
 final class Remarks implements Feature<String> {
     private static final Answer DONE = Answer.done(out -> {});
 
@@ -83,7 +84,7 @@ final class Remarks implements Feature<String> {
 
     @Override
     public List<MessageType<Event<String>>> events() {
-        return List.of(new MessageType<>(2, 1, 2, "Remarked", source -> new Remarked()));
+        return List.of(new MessageType<>(2, 1, FormatFeature.NEWEST, "Remarked", source -> new Remarked()));
     }
 
     @Override

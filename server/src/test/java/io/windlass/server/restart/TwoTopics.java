@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonText;
-import io.windlass.kernel.log.KeptFiles;
 import io.windlass.kernel.log.LogSettings;
 import io.windlass.kernel.partition.Limits;
 import io.windlass.kernel.partition.Reply;
@@ -45,7 +44,6 @@ final class TwoTopics {
     /** A machine that has not started. */
     static Machine machine(Disk disk, Limits.State state) {
         Machine machine = new Machine(disk, state, List.of(new QueueFeature(Unpacker.NONE)));
-        machine.formatInUse(KeptFiles.FORMAT);
         return machine.withSegments(SEGMENT_BYTES);
     }
 

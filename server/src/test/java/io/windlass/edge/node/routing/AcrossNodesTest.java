@@ -1,7 +1,6 @@
 package io.windlass.edge.node.routing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.client.Await;
@@ -65,40 +64,23 @@ class AcrossNodesTest {
         account(SECOND).has("/posted", "4.00");
     }
 
-    /** T30: one partition writes the new format, the other that of the previous release. */
-    @Test
-    void aParticipantInTheOldFormatMakesATransferWaitAndSuchACoordinatorRefusesIt() {
-        assertFalse(at("b").put("/v1/accounts/bank", Bodies.account("external"))
-                .expect(201)
-                .body()
-                .contains("stripes"));
-        cluster.node("a").raiseFormat(1);
-        String back = Bodies.transfer(SECOND, FIRST, "1.00", "back");
-
-        begin();
-        at("b").post(TRANSFERS, back).expect(503).has("/outcome", "not-executed");
-        account(FIRST).has("/held", "4.00");
-        cluster.node("a").raiseFormat(2);
-
-        Await.until(() -> find("b").at("/status").equals("SUCCEEDED"));
-        at("b").post(TRANSFERS, back).expect(200).has("/from_balance", "3.00");
-    }
-
-    /** T35: each answer of the receiver is unreadable or a refusal, and the sender goes on. */
+    /** T35: the receiver is cut off, then its answers are unreadable, and the sender goes on. */
     @Test
     void aStuckTransferIsListedAndRetriedUntilItEnds() {
-        cluster.node("a").raiseFormat(1);
+        upgrade();
         cluster.group(2).lead("c");
-        cluster.peers.garble("c", true);
+        cluster.peers.cut("c");
         begin();
-        Await.until(() -> cluster.peers.calls() > 3);
-        cluster.peers.garble("c", false);
-        Await.until(() -> cluster.peers.calls() > 6);
         at("a").get("/v1/audit/in-transit").has("/total", "1").has("/rows/0/to_partition", "2");
 
-        cluster.node("c").raiseFormat(2);
+        cluster.peers.garble("b", true);
+        cluster.group(2).lead("b");
+        int before = cluster.peers.calls();
+        Await.until(() -> cluster.peers.calls() > before + 1);
+        cluster.peers.garble("b", false);
 
-        Await.until(() -> at("a").get("/v1/audit/in-transit").at("/total").equals("0"));
+        Await.until(() -> find("a").at("/status").equals("SUCCEEDED"));
+        at("a").get("/v1/audit/in-transit").has("/total", "0");
         account(SECOND).has("/posted", "4.00");
     }
 

@@ -92,7 +92,6 @@ class ForwardingTest {
             follower.client()
                     .put("/v1/accounts/alice", Bodies.account("customer"))
                     .expect(201);
-            follower.service.format().reached(ForwardBatch.FORMAT);
             int before = cluster.peers.calls();
             Map<String, Boolean> accepted = new ConcurrentHashMap<>();
 

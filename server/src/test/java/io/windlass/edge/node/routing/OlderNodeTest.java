@@ -1,6 +1,5 @@
 package io.windlass.edge.node.routing;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.windlass.kernel.format.FormatFeature;
@@ -44,23 +43,6 @@ class OlderNodeTest {
     }
 
     @Test
-    void whatTheOlderNodeLacksIsRefusedAndNothingIsLogged() {
-        String before = position();
-        for (String node : List.of("a", "b")) {
-            NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at(node))));
-        }
-        assertEquals(before, position());
-        at("b").post("/v1/transfers", Bodies.transfer("bank", "ann", "1.00", "t"))
-                .expect(200);
-    }
-
-    @Test
-    void aNodeThatHasNotReportedItsFormatCountsAsOlder() {
-        cluster.peers.readableFormat = 0;
-        NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at("a"))));
-    }
-
-    @Test
     void aGroupThatTheOlderNodeLacksIsNotCreated() {
         cluster.node("a").service.whenMissing(group -> fail("creates the group " + group));
         assertTooNew(at("a").put("/v1/topics/orders", "{}"));
@@ -70,19 +52,6 @@ class OlderNodeTest {
     void aCommandThatAnOlderLeaderDoesNotKnowIsRefusedWithTheCause() {
         cluster.peers.areCommandsUnknown = true;
         NEW_SYSTEMS.forEach(request -> assertTooNew(request.apply(at("b"))));
-    }
-
-    @Test
-    void onceEveryNodeReadsItANewSystemRaisesTheFormatAndAHoldDoesNot() {
-        cluster.peers.readableFormat = FormatFeature.NEWEST;
-        String hold = Bodies.transfer("bank", "ann", "1.00", "h");
-        assertTooNew(at("b").post("/v1/holds", hold));
-        NEW_SYSTEMS.forEach(request -> request.apply(at("b")).expect(201));
-        at("b").post("/v1/holds", hold).expect(201);
-    }
-
-    private String position() {
-        return at("a").get("/v1/accounts/ann/balance?consistency=strong").at("/position");
     }
 
     private Client at(String node) {

@@ -190,11 +190,6 @@ public final class Holdings extends AbstractList<Life> implements ReplicaHost {
         return "simulated";
     }
 
-    @Override
-    public boolean hasOlderPeer() {
-        return false;
-    }
-
     private final class Watched implements ReplicaPlacement {
         private final int partition;
         private final ReplicaPlacement seat;

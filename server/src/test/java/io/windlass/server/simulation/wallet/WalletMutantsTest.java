@@ -31,12 +31,12 @@ class WalletMutantsTest {
                     ""),
             new Planted(
                     "a receiver does not note what it has taken",
-                    new SourceMutant(WALLET + "saga/CreditDecided.java", "state.channels().receive(arrival);", ""),
+                    new SourceMutant(WALLET + "legacy/CreditDecided.java", "state.channels().receive(arrival);", ""),
                     "liveness"),
             new Planted(
                     "the payer keeps the money that the receiver has got",
                     new SourceMutant(
-                            WALLET + "saga/EndTransfer.java",
+                            WALLET + "legacy/EndTransfer.java",
                             "? account.posted() - amount : account.posted();",
                             "? account.posted() : account.posted();"),
                     "I5"),

@@ -4,7 +4,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.format.FormatFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +45,7 @@ public final class Callers {
      *
      * @param quotas creates one quota per key, one for anonymous callers and one for all JWTs
      * @param isLegacy whether the rules of the first two releases hold: every {@code operate} key
-     *     runs the cluster, and a key signs tokens until the cluster has a secret
+     *     runs the cluster, and the tokens that a key alone has signed are accepted
      */
     public Callers(
             List<ApiKey> keys,
@@ -189,11 +188,6 @@ public final class Callers {
         log.setTokenSecret(answer -> {
             if (!keys.ring().secret().isEmpty()) {
                 onSigned.accept(token.text(signer(keys.ring(), key)));
-            } else if (isLegacy
-                    && FormatFeature.TOO_NEW.equals(answer)
-                    && token.user().isEmpty()) {
-                // Older nodes verify only these, and would not limit one to its user.
-                onSigned.accept(token.text(key.hash()::sign));
             } else {
                 onRefusal.accept(answer instanceof Answer.Accepted ? SharedTable.STALE : answer);
             }

@@ -3,22 +3,24 @@ package io.windlass.edge.access;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.KeyRing;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.format.FormatFeature;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The part of access control that is on the replicated log. Any thread. */
 public interface KeyLog extends AuditTrail {
-    /** A log that stores nothing. */
+    /** A log that stores nothing. Its secret is public, so the hash of a key alone protects a token. */
     KeyLog NONE = new KeyLog() {
+        private final KeyRing ring = new KeyRing(1, List.of(), "public", 0);
+
         @Override
         public Optional<KeyRing> ring() {
-            return Optional.of(KeyRing.EMPTY);
+            return Optional.of(ring);
         }
 
         @Override
         public void setTokenSecret(Consumer<Answer> onAnswer) {
-            onAnswer.accept(FormatFeature.TOO_NEW);
+            onAnswer.accept(Answer.done(out -> {}));
         }
 
         @Override

@@ -62,11 +62,6 @@ public final class ItemPacker<S> {
         public <T extends SharedTable> T shared(Class<T> type) {
             return published.shared(type);
         }
-
-        @Override
-        public boolean writes(int format) {
-            return published.writes(format);
-        }
     }
 
     /** Reads the current JSON object as an item. */

@@ -6,7 +6,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.ItemOutcomes;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
@@ -49,20 +48,11 @@ public final class SingleRequests<S> {
      *
      * @param key its {@code Idempotency-Key}
      * @param onReply must not throw
-     * @param generalPath runs in its place if the partition's format has to be raised first
      */
-    public boolean offer(
-            Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply, Runnable generalPath) {
-        Consumer<Reply> receiver = reply -> {
-            if (FormatFeature.TOO_NEW.equals(reply.answer())) {
-                generalPath.run();
-            } else {
-                onReply.accept(reply);
-            }
-        };
+    public boolean offer(Caller caller, byte[] body, Optional<String> key, Consumer<Reply> onReply) {
         return item.service().hasOnePartition(item.feature())
                 && open.computeIfAbsent(caller.principal(), any -> new TurnBatch(caller))
-                        .offer(body, key, receiver);
+                        .offer(body, key, onReply);
     }
 
     /** The requests of one principal. */

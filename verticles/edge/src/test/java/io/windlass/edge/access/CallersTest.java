@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Grant;
+import io.windlass.kernel.endpoint.KeyRing;
+import io.windlass.kernel.endpoint.Principal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumSet;
@@ -13,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -140,7 +145,7 @@ class CallersTest {
     }
 
     static Callers of(List<ApiKey> keys, boolean isLegacy) {
-        return new Callers(keys, () -> Quota.UNLIMITED, KeyLog.NONE, Optional.empty(), isLegacy);
+        return new Callers(keys, () -> Quota.UNLIMITED, new WithoutSecret(), Optional.empty(), isLegacy);
     }
 
     private Optional<Caller> find(String authorization) {
@@ -149,5 +154,23 @@ class CallersTest {
 
     static Set<Scope> scopes(Caller caller) {
         return caller.principal().grants().stream().map(Grant::action).collect(Collectors.toSet());
+    }
+
+    /** The log of a cluster that has not signed a token yet. */
+    private static final class WithoutSecret implements KeyLog {
+        @Override
+        public Optional<KeyRing> ring() {
+            return Optional.of(KeyRing.EMPTY);
+        }
+
+        @Override
+        public void setTokenSecret(Consumer<Answer> onAnswer) {
+            onAnswer.accept(Unavailable.FAILED);
+        }
+
+        @Override
+        public void record(Principal caller, String action, int status, Runnable then) {
+            then.run();
+        }
     }
 }

@@ -161,8 +161,7 @@ final class FriendsEndpoints {
         Befriend wish = new Befriend(pair, isByFirst, read.precision(), endNanos);
         // A key speaks for both users; a token is in the hands of one of them.
         boolean isByKey = request.principal().kind() != Principal.Kind.TOKEN;
-        return new Verb.Intent<>(
-                pair.toFirst(), isByKey && !request.writes(3) ? wish : new Share(wish, keepsEnd, isByKey));
+        return new Verb.Intent<>(pair.toFirst(), new Share(wish, keepsEnd, isByKey));
     }
 
     private static Endpoint<Friends> unfriend() {

@@ -119,7 +119,7 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
     @Override
     public List<Endpoint<Hotels>> endpoints() {
         return Stream.of(
-                        List.of(HotelEndpoints.putHotel(payments)),
+                        List.of(HotelEndpoints.putHotel()),
                         HotelEndpoints.ALL,
                         CatalogueEndpoints.ALL,
                         ReservationEndpoints.all(payments),
@@ -150,6 +150,6 @@ public final class HotelFeature implements ChannelFeature<Hotels>, ArchivingFeat
 
     @Override
     public List<Command<Hotels>> due(Hotels committed, Deadlines deadlines) {
-        return DueCommands.of(committed, deadlines, payments.isUpgraded().getAsBoolean());
+        return DueCommands.of(committed, deadlines);
     }
 }

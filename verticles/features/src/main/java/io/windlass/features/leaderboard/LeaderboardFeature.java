@@ -19,7 +19,6 @@ import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.field.Glossary;
-import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.protocol.PackedKind;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.rule.Command;
@@ -122,8 +121,8 @@ public final class LeaderboardFeature implements WinnersDueWork {
     }
 
     @Override
-    public int toldFrom() {
-        return Formats.FIRST;
+    public boolean isExported() {
+        return true;
     }
 
     @Override

@@ -171,7 +171,7 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
 
     @Override
     public List<Page<Payments>> pages() {
-        return Stream.of(PaymentPages.all(settings), BookPages.all(settings), new StripePages(settings).all())
+        return Stream.of(PaymentPages.all(settings), BookPages.all(), new StripePages(settings).all())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -205,12 +205,8 @@ public final class PaymentFeature implements ChannelFeature<Payments>, Archiving
         due.addAll(new ReconciliationSteps(committed, deadlines).commands(settings.nightly()));
         due.addAll(FaultCommand.due(committed, deadlines, DUE_MAX));
         due.addAll(new StripeCalls(committed, settings, deadlines).failures());
-        if (settings.isUpgraded().getAsBoolean()) {
-            due.addAll(ModeCommand.due(committed, settings.psp()));
-            due.addAll(committed.archive().due(deadlines));
-        } else {
-            deadlines.again();
-        }
+        due.addAll(ModeCommand.due(committed, settings.psp()));
+        due.addAll(committed.archive().due(deadlines));
         return due;
     }
 

@@ -20,7 +20,6 @@ import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.PayBranch;
 import io.windlass.features.wallet.holds.PlaceHold;
 import io.windlass.features.wallet.holds.TryPart;
-import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.features.wallet.ledger.Crossings;
@@ -35,6 +34,9 @@ import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.legacy.AwaitFormat;
+import io.windlass.features.wallet.legacy.CreditTransfer;
+import io.windlass.features.wallet.legacy.EndTransfer;
 import io.windlass.features.wallet.orders.OrderAccount;
 import io.windlass.features.wallet.orders.OrderTransfer;
 import io.windlass.features.wallet.packed.NameAccounts;
@@ -42,8 +44,6 @@ import io.windlass.features.wallet.packed.WalletPacked;
 import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.runs.TakeRun;
 import io.windlass.features.wallet.runs.WalletRuns;
-import io.windlass.features.wallet.saga.CreditTransfer;
-import io.windlass.features.wallet.saga.EndTransfer;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.EndBranch;
 import io.windlass.features.wallet.tcc.GroupTransfer;
@@ -183,8 +183,8 @@ public final class WalletFeature implements WalletRuns, WalletBatches {
     }
 
     @Override
-    public int toldFrom() {
-        return Crossings.FORMAT;
+    public boolean isExported() {
+        return true;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Transit;
 import io.windlass.features.wallet.ledger.WalletEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.legacy.TransferReserved;
 import io.windlass.features.wallet.orders.OpenOrders;
 import io.windlass.features.wallet.orders.Ordered;
 import io.windlass.features.wallet.runs.Decision;
@@ -25,6 +26,7 @@ import io.windlass.features.wallet.runs.RunTransfers;
 import io.windlass.features.wallet.runs.Voucher;
 import io.windlass.features.wallet.saga.OpenTransfer;
 import io.windlass.features.wallet.saga.Sagas;
+import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.features.wallet.tcc.Branch;
 import io.windlass.features.wallet.tcc.OpenGroup;
 import io.windlass.features.wallet.tcc.TccGroups;
@@ -94,6 +96,11 @@ public final class WalletState extends Wallets {
     @Override
     protected boolean hasBegunAny() {
         return sagas.hasBegunAny() || groups.hasBegunAny() || holds.hasBegunAny();
+    }
+
+    @Override
+    public WalletEvent legacyCrossing(Transfer transfer, int partition, boolean isAwaited) {
+        return TransferReserved.of(new TransferAcross(transfer, partition, isAwaited), this);
     }
 
     @Override

@@ -9,6 +9,7 @@
  *   holds      holds, captures, and groups with hold legs
  *   runs       single transfers between partitions, packed from end to end
  *   tcc        atomic groups: try, then confirm or cancel
+ *   legacy     Sagas as format 2 logged them
  *   saga       a transfer between two partitions
  *   accounts   open, freeze, close, currencies, striping
  *   ledger     rows, amounts, refusals, and the transfer inside one partition

@@ -200,7 +200,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             Outcome<Webhooks> plain = attempt.decide(state, moment);
             return plain instanceof Outcome.Logged<Webhooks>
-                    ? Outcome.preferring(new WebhooksEvent.AttemptRefused(this), new WebhooksEvent.Attempted(attempt))
+                    ? Outcome.logged(new WebhooksEvent.AttemptRefused(this))
                     : plain;
         }
     }

@@ -56,7 +56,7 @@ class SeasonTest {
     }
 
     @Test
-    void duringAnUpgradeASeasonEndsWithTheOldEvent() {
+    void inFormat2ASeasonEndsWithTheOldEvent() {
         boards.live().fallBack(true);
         boards.pass(Duration.ofDays(1));
 

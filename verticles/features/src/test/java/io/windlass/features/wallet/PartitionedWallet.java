@@ -186,8 +186,7 @@ public final class PartitionedWallet {
                 .findFirst()
                 .orElseThrow();
         SharedTable catalog = oldCatalog.orElseGet(at(1)::shared);
-        Request request =
-                ((ReadRequest) good(ReadRequest.read(0, catalog, found.fields(), raw))).inFormat(writesDetails ? 3 : 2);
+        Request request = good(ReadRequest.read(0, catalog, found.fields(), raw));
         if (found.verb() instanceof Verb.Submit<Wallets> submit) {
             Answer answer = submit(good(submit.reader().read(request)));
             if (answer instanceof Answer.Accepted accepted) {

@@ -31,9 +31,6 @@ public interface Packing<S> {
 
         /** See {@link Request#shared}. */
         <T extends SharedTable> T shared(Class<T> type);
-
-        /** See {@link Request#writes}. */
-        boolean writes(int format);
     }
 
     /**

@@ -99,12 +99,9 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
         return type.number();
     }
 
-    /**
-     * The first {@link io.windlass.kernel.format format} in which its events may be exported (see
-     * {@link Event#notices}); 0 if it exports none.
-     */
-    default int toldFrom() {
-        return 0;
+    /** Whether its events may be exported, see {@link Event#notices}. */
+    default boolean isExported() {
+        return false;
     }
 
     /** The names of its business events, see {@link Event#businessEvents}. */

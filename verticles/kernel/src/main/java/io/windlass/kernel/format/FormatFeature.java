@@ -20,6 +20,9 @@ public final class FormatFeature implements Feature<Formats> {
     /** The newest format that this build reads. */
     public static final int NEWEST = 4;
 
+    /** The oldest format that this build writes. Rules may use all of it without a check. */
+    public static final int OLDEST_WRITTEN = 3;
+
     /** The answer to a command whose events some nodes may not be able to read yet. */
     public static final Unavailable TOO_NEW = new Unavailable(
             Unavailable.Reason.STARTING,

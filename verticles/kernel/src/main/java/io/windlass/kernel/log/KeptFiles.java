@@ -32,8 +32,7 @@ import java.util.stream.Stream;
  * @param files in the order of their events
  */
 public record KeptFiles(History.Begin logStart, long nextName, List<Entry> files) {
-    /** The first {@link io.windlass.kernel.format format} whose nodes know kept files. */
-    public static final int FORMAT = 3;
+    private static final int FORMAT = 3;
 
     /** The catalog of a log that never had kept files. */
     public static final KeptFiles NONE = new KeptFiles(new History.Begin(0, 0), 1L << 62, List.of());

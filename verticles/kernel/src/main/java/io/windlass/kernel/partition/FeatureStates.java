@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.FinalFile;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.format.Formats;
 import io.windlass.kernel.ports.Consensus;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
@@ -25,7 +26,7 @@ final class FeatureStates {
     private final Map<Feature<?>, Hosted<?>> byFeature = new HashMap<>();
     private final Map<Feature<?>, Long> published = new HashMap<>();
     private final List<Hosted<?>> all = new ArrayList<>();
-    private final Optional<WritableFormat> format;
+    private final Optional<Hosted<Formats>> formats;
 
     FeatureStates(List<Feature<?>> features, Tables tables) {
         for (Feature<?> feature : features) {
@@ -34,9 +35,7 @@ final class FeatureStates {
             byFeature.put(feature, hosted);
             published.put(feature, 0L);
         }
-        this.format = features.contains(FormatFeature.ONLY)
-                ? Optional.of(new WritableFormat(of(FormatFeature.ONLY), features, tables.committed()))
-                : Optional.empty();
+        this.formats = features.contains(FormatFeature.ONLY) ? Optional.of(of(FormatFeature.ONLY)) : Optional.empty();
     }
 
     static Tables tables(List<Feature<?>> features) {
@@ -58,12 +57,12 @@ final class FeatureStates {
 
     /**
      * The newest format that events may be written in; unlimited if the partition tracks no format
-     * or has no other replica.
+     * or has no other replica. The raise of any partition counts, so a group that is created later needs none.
      */
     int format(Consensus group, PartitionObserver observer) {
-        return format.isEmpty() || group.isAlone()
+        return formats.isEmpty() || group.isAlone()
                 ? Integer.MAX_VALUE
-                : format.get().next(observer);
+                : Math.max(observer.clusterFormat(), formats.get().decided().inUse());
     }
 
     /**
@@ -105,7 +104,11 @@ final class FeatureStates {
     /** Publishes the shared tables and the format, if they have changed. */
     void publish(PartitionObserver observer) {
         all.forEach(hosted -> publish(hosted, observer));
-        format.ifPresent(one -> one.publish(observer));
+        int format =
+                formats.isEmpty() ? Formats.FIRST : formats.get().committed().inUse();
+        if (format > observer.clusterFormat()) {
+            observer.formatInUse(format);
+        }
     }
 
     /** The first final file whose sequence is greater than {@code after}. */

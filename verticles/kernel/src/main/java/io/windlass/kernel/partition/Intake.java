@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.packed.IncomingRun;
 import io.windlass.kernel.packed.PackedCommands;
 import io.windlass.kernel.packed.ReadCommand;
@@ -15,7 +16,18 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Admits commands to the inbox, or answers them at once. */
-record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callbacks, Clock clock) {
+record Intake(
+        Inbox inbox,
+        SpaceGuard room,
+        FeatureStates hosts,
+        Callbacks callbacks,
+        Clock clock,
+        PartitionObserver observer) {
+    /** Senders treat it as an election and try again, since the raise usually takes a moment. */
+    private static final Unavailable TOO_OLD = new Unavailable(
+            Reason.NO_LEADER,
+            "the cluster writes a format that this version only reads: start all nodes on this version");
+
     <S> void submit(Feature<S> feature, Command<S> command, Consumer<Reply> onReply, Phase phase) {
         Hosted<S> hosted = hosts.of(feature);
         WaitingCommand<S> one = new WaitingCommand<>(hosted, command, callbacks.safe(onReply), clock.monotonicNanos());
@@ -28,14 +40,14 @@ record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callb
         }
         Optional<String> full = room.refusal(one, phase == Phase.LEADING || phase == Phase.FOLLOWING);
         if (!(command instanceof RunCommand<S> steps)) {
-            admit(one, full, phase);
+            admit(feature, one, full, phase);
             return;
         }
         IncomingRun<S> run = new IncomingRun<>(steps);
         Runnable reply = () -> one.onReply().accept(Reply.of(run.answer(hosted.committed())));
         if (run.count() > 0) {
             int[] all = IntStream.range(0, run.count()).toArray();
-            admit(new PackedRun<>(hosted, run, all, callbacks, reply, one.since()), full, phase);
+            admit(feature, new PackedRun<>(hosted, run, all, callbacks, reply, one.since()), full, phase);
         } else if (phase == Phase.LEADING) {
             reply.run();
         } else {
@@ -46,12 +58,14 @@ record Intake(Inbox inbox, SpaceGuard room, FeatureStates hosts, Callbacks callb
     <S> void submit(Feature<S> feature, PackedCommands<S> packed, int[] places, Runnable onDone, Phase phase) {
         PackedRun<S> run =
                 new PackedRun<>(hosts.of(feature), packed, places, callbacks, onDone, clock.monotonicNanos());
-        admit(run, room.refusal(feature, packed), phase);
+        admit(feature, run, room.refusal(feature, packed), phase);
     }
 
-    private void admit(InboxItem entry, Optional<String> full, Phase phase) {
+    private void admit(Feature<?> feature, InboxItem entry, Optional<String> full, Phase phase) {
         if (phase == Phase.STOPPED) {
             entry.refuse(new Unavailable(Reason.NO_LEADER, "the partition has stopped"));
+        } else if (observer.clusterFormat() < FormatFeature.OLDEST_WRITTEN && !(feature instanceof FormatFeature)) {
+            entry.refuse(TOO_OLD);
         } else if (full.isPresent()) {
             entry.refuse(new Unavailable(Reason.STORAGE_FULL, full.get()));
         } else {

@@ -112,8 +112,7 @@ final class LogThinning<S> {
         }
         isLooking = true;
         seenSequence = committed.sequence();
-        boolean mayKeep = parts.hosts.format(parts.consensus, observer) >= KeptFiles.FORMAT;
-        Look look = new Look(parts.tables.cut(), segments, parts.consensus.lackedIndex(), mayKeep);
+        Look look = new Look(parts.tables.cut(), segments, parts.consensus.lackedIndex());
         world.readerLoop().execute(() -> look.attempt(look::plan));
     }
 
@@ -137,18 +136,16 @@ final class LogThinning<S> {
         private final Cut cut;
         private final List<History.Begin> segments;
         private final long lacked;
-        private final boolean mayKeep;
         private long surveyNanos;
         private long blockedBytes;
         private long freedBytes;
         private boolean isAtRest;
         private RowThinning.Pass pass;
 
-        Look(Cut cut, List<History.Begin> segments, long lacked, boolean mayKeep) {
+        Look(Cut cut, List<History.Begin> segments, long lacked) {
             this.cut = cut;
             this.segments = segments;
             this.lacked = lacked;
-            this.mayKeep = mayKeep;
         }
 
         void plan() throws IOException {
@@ -156,7 +153,7 @@ final class LogThinning<S> {
             long began = world.clock().monotonicNanos();
             NeededEvents<S> needed =
                     keeper.feature().neededEvents().orElseThrow().in(cut);
-            Optional<Thinning.Step> step = thinning.plan(segments, needed, new Thinning.Bounds(most, lacked, mayKeep));
+            Optional<Thinning.Step> step = thinning.plan(segments, needed, new Thinning.Bounds(most, lacked));
             pass = rows.pass(cut, needed);
             surveyNanos = world.clock().monotonicNanos() - began;
             blockedBytes = step.map(Thinning.Step::blockedBytes).orElse(Long.MAX_VALUE);

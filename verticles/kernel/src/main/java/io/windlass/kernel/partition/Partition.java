@@ -99,9 +99,9 @@ public final class Partition implements Consensus.Listener {
                 this::giveUp,
                 callbacks);
         this.inbox = new Inbox(limits);
-        this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock());
+        this.intake = new Intake(inbox, upkeep.room(), hosts, callbacks, world.clock(), observer);
         int bytes = reader.settings().eventBytesMax();
-        builder = new FrameBuilder(codec, this::writableFormat, limits, bytes);
+        builder = new FrameBuilder(codec, () -> hosts.format(consensus, observer), limits, bytes);
         Runnable tickLater = () -> world.partitionLoop().execute(this::tick);
         archivist.whenMoved(inbox::forgetNear);
         this.fetching = new Fetching(tables.ageing().decided(), archivist, inbox, tickLater, this::giveUp);
@@ -178,11 +178,6 @@ public final class Partition implements Consensus.Listener {
     /** Removes and returns the runs of the frames that it has decided and committed. */
     public List<OutgoingRun> departures() {
         return decider.departures();
-    }
-
-    /** The newest format that its events may be written in. */
-    public int writableFormat() {
-        return hosts.format(consensus, observer);
     }
 
     /** Whether this replica decides. */

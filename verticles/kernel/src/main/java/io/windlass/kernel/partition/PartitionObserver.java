@@ -1,6 +1,7 @@
 package io.windlass.kernel.partition;
 
 import io.windlass.kernel.endpoint.SharedTable;
+import io.windlass.kernel.format.FormatFeature;
 import java.util.Optional;
 
 /** Reports a partition's activity to the node that hosts it. Called on the partition's loop. */
@@ -75,9 +76,9 @@ public interface PartitionObserver {
     /** The partition's committed rows show that every node reads {@code format}. */
     default void formatInUse(int format) {}
 
-    /** The highest format that any partition of this node has reported; 0 if none is tracked. */
+    /** The highest format that any partition of this node has reported. */
     default int clusterFormat() {
-        return 0;
+        return FormatFeature.OLDEST_WRITTEN;
     }
 
     /** A shared table has changed. */

@@ -240,7 +240,6 @@ public final class PlacementAgent {
     /** Without a placement, only an empty node of a new or placed cluster waits for one. */
     private boolean hasAll() {
         return settings.replicas() == 0
-                || host.hasOlderPeer()
                 || view.reports().values().stream().anyMatch(one -> one.placement() == 0 && one.hasData());
     }
 

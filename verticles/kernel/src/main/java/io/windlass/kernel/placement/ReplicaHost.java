@@ -32,7 +32,4 @@ public interface ReplicaHost {
 
     /** The id of the cluster whose data the node has; empty if none is known. */
     String cluster();
-
-    /** Whether another node runs a version that knows no placement. */
-    boolean hasOlderPeer();
 }

@@ -43,9 +43,8 @@ public final class Thinning {
      *
      * @param most the newest segment that a restart lets the log begin with
      * @param lacked the oldest entry that another member is about to ask for
-     * @param mayKeep whether all members know kept files
      */
-    public record Bounds(long most, long lacked, boolean mayKeep) {}
+    public record Bounds(long most, long lacked) {}
 
     /**
      * The next change.
@@ -91,8 +90,8 @@ public final class Thinning {
         // A member that loses its place in the log has to copy all that is needed.
         boolean waits = !isShort && survey.gain(0, files.size()) < survey.needed(0, files.size());
         long wanted = waits ? bounds.lacked : Long.MAX_VALUE;
-        int ended = ended(survey, first, segments, Math.min(wanted, bounds.most), bounds.mayKeep);
-        long blocked = survey.gain(first + ended, first + ended(survey, first, segments, wanted, bounds.mayKeep));
+        int ended = ended(survey, first, segments, Math.min(wanted, bounds.most));
+        long blocked = survey.gain(first + ended, first + ended(survey, first, segments, wanted));
         List<KeptFiles.Entry> live = IntStream.range(0, first + ended)
                 .filter(i -> !survey.isDead(i))
                 .mapToObj(files::get)
@@ -108,13 +107,9 @@ public final class Thinning {
     }
 
     /** The number of segments up to the last one that is worth leaving the log. */
-    private static int ended(SpaceSurvey survey, int first, List<History.Begin> segments, long most, boolean mayKeep) {
+    private static int ended(SpaceSurvey survey, int first, List<History.Begin> segments, long most) {
         int ended = 0;
-        for (int i = 0;
-                i + 1 < segments.size()
-                        && segments.get(i + 1).segment() <= most
-                        && (mayKeep || survey.isDead(first + i));
-                i++) {
+        for (int i = 0; i + 1 < segments.size() && segments.get(i + 1).segment() <= most; i++) {
             ended = survey.gain(first + i) > 0 ? i + 1 : ended;
         }
         return ended;

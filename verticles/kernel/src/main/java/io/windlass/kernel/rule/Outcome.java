@@ -50,7 +50,10 @@ public sealed interface Outcome<S> {
         return new Logged<>(List.of(event));
     }
 
-    /** An outcome that logs {@code newer}, or {@code older} during an upgrade. */
+    /**
+     * An outcome that logs {@code newer}, or {@code older} during an upgrade. Once no upgrade writes {@code older}, it
+     * still verifies old logs, whose commands a replay decides again.
+     */
     static <S> Outcome<S> preferring(Event<S> newer, Event<S> older) {
         return new Logged<>(List.of(newer), List.of(older));
     }

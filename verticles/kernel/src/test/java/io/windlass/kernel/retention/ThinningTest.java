@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ThinningTest {
     private static final LogSettings LOG = new LogSettings("p/1", 1, 1_000, 250, 250);
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    private static final Thinning.Bounds FREE = new Thinning.Bounds(NO_LIMIT, NO_LIMIT, true);
+    private static final Thinning.Bounds FREE = new Thinning.Bounds(NO_LIMIT, NO_LIMIT);
     private static final List<History.Begin> SEGMENTS = LongStream.of(1, 11, 21, 31, 41)
             .mapToObj(at -> new History.Begin(at, at))
             .toList();
@@ -57,17 +57,12 @@ class ThinningTest {
 
     @Test
     void theLogKeepsWhatARestartReads() throws IOException {
-        assertEquals(21, start(new EventRange(45, 45, 1), new Thinning.Bounds(30, NO_LIMIT, true)));
-    }
-
-    @Test
-    void beforeAllNodesKnowKeptFilesOnlyTheDeadBeginningGoes() throws IOException {
-        assertEquals(11, start(new EventRange(15, 15, 1), new Thinning.Bounds(NO_LIMIT, NO_LIMIT, false)));
+        assertEquals(21, start(new EventRange(45, 45, 1), new Thinning.Bounds(30, NO_LIMIT)));
     }
 
     @Test
     void aLaggingMemberHoldsTheLogWhileItsCopyWouldCostMoreThanTheGain() throws IOException {
-        Thinning.Bounds lagging = new Thinning.Bounds(NO_LIMIT, 5, true);
+        Thinning.Bounds lagging = new Thinning.Bounds(NO_LIMIT, 5);
         assertEquals(1, start(new EventRange(11, 40, 3_000), lagging));
         assertEquals(31, start(new EventRange(31, 40, 1_000), lagging));
     }

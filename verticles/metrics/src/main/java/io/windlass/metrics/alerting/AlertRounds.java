@@ -151,7 +151,7 @@ public final class AlertRounds {
         markers(tenant).retain(sources(board), now);
         settle(board, takeOver, now);
         new Announcements(board, now).run();
-        if (!new Dispatcher(board, now, externalUrl(), entries.isFormat3(tenant)).run() || board.isConfigBroken()) {
+        if (!new Dispatcher(board, now, externalUrl()).run() || board.isConfigBroken()) {
             meters.failedRounds.increment();
         }
         endEscalations(board, now);

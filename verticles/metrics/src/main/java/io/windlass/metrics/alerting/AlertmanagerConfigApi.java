@@ -36,7 +36,7 @@ public final class AlertmanagerConfigApi {
             throw AlertingException.invalid(malformed.getMessage());
         }
         if (!query.all("dry_run").contains("true")) {
-            entries.edit(query.tenant(), query.version(), changes, true);
+            entries.edit(query.tenant(), query.version(), changes);
         }
         return AlertResponse.ok(summary(config));
     }
@@ -111,7 +111,7 @@ public final class AlertmanagerConfigApi {
             throw missing();
         }
         var changes = ConfigFiles.changes(AlertmanagerConfig.FILE, "");
-        entries.edit(query.tenant(), query.version(), changes, true);
+        entries.edit(query.tenant(), query.version(), changes);
         return AlertResponse.ok(Map.of("removed", true));
     }
 

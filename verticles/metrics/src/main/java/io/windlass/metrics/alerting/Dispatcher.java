@@ -26,7 +26,6 @@ final class Dispatcher {
     private final AlertState board;
     private final long now;
     private final String externalUrl;
-    private final boolean isFormat3;
     private final List<SentAlert> alerts;
     private final Muting muting;
 
@@ -50,8 +49,7 @@ final class Dispatcher {
             Set<String> ended,
             boolean isOver) {}
 
-    Dispatcher(AlertState board, long now, String externalUrl, boolean isFormat3) {
-        this.isFormat3 = isFormat3;
+    Dispatcher(AlertState board, long now, String externalUrl) {
         this.board = board;
         this.now = now;
         this.externalUrl = externalUrl;
@@ -224,8 +222,7 @@ final class Dispatcher {
                     all.stream().map(SentAlert::grouped).toList(),
                     firedAt + "/" + group.notice().count(),
                     externalUrl,
-                    now,
-                    isFormat3);
+                    now);
             integrations(group, sendsResolved).forEach(one -> messages.addAll(one.notifications(news)));
         }
         return new Told(keys(group.firing()), now);

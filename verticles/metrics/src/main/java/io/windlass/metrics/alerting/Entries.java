@@ -6,7 +6,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.metrics.alertstore.Alerts;
@@ -16,7 +15,6 @@ import io.windlass.metrics.alertstore.AlertsQuestion;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.alertstore.PushGroup;
-import io.windlass.metrics.config.AlertingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +36,6 @@ public final class Entries {
     private final AlertLog log;
     private final SnapshotReader snapshots;
     private final Map<Integer, Lock> locks = new ConcurrentHashMap<>();
-    private volatile boolean isFormat3;
 
     /**
      * Entries of a tenant as they were at one version.
@@ -97,18 +94,6 @@ public final class Entries {
         log.await(AlertLog.execution(command.tenant(), command));
     }
 
-    /** Whether the cluster writes format 3, so that no older node meets an entry. */
-    boolean isFormat3(int tenant) {
-        if (!isFormat3) {
-            Answer answer = log.answer(submission(tenant, Optional.empty(), List.of(), true));
-            if (!(answer instanceof Answer.Accepted) && !answer.equals(FormatFeature.TOO_NEW)) {
-                throw AlertingException.of(answer);
-            }
-            isFormat3 = answer instanceof Answer.Accepted;
-        }
-        return isFormat3;
-    }
-
     /** The entries have changed since the version on which a write is based. */
     public static final class Outdated extends RuntimeException {
         private static final long serialVersionUID = 1;
@@ -126,13 +111,10 @@ public final class Entries {
     /**
      * Changes definitions for a client, all or none.
      *
-     * @param isNewer whether a node of format 2 could not read them
      * @throws Outdated if {@code version} is not the newest
      */
-    void edit(int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
-        boolean needsFormat3 =
-                isNewer || changes.stream().anyMatch(change -> change.kind().needsFormat3());
-        if (log.await(submission(tenant, version, changes, needsFormat3)).isEmpty()) {
+    void edit(int tenant, Optional<Long> version, List<Change> changes) {
+        if (log.await(submission(tenant, version, changes)).isEmpty()) {
             throw new Outdated();
         }
     }
@@ -193,15 +175,9 @@ public final class Entries {
     }
 
     private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes) {
-        boolean isNewer = changes.stream().anyMatch(change -> change.kind().needsFormat3());
-        return submission(tenant, version, changes, isNewer);
-    }
-
-    private static Plan<Alerts> submission(int tenant, Optional<Long> version, List<Change> changes, boolean isNewer) {
         Optional<Malformed> invalid =
                 changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
-        var plain = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
-        AlertsCommand command = isNewer ? new AlertsCommand.ChangeNewerEntries(plain) : plain;
+        var command = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
         return invalid.isPresent() ? partitions -> new Plan.Done<>(invalid.get()) : AlertLog.execution(tenant, command);
     }
 }

@@ -61,8 +61,7 @@ public final class PartsApi {
         String text = Json.write(part);
         checkSize(text);
         Change change = new Change(kind, query.name(), text);
-        boolean isNewer = part instanceof AlertRoute route && route.resolveAtOnce() != null;
-        entries.edit(query.tenant(), query.version(), List.of(change), isNewer);
+        entries.edit(query.tenant(), query.version(), List.of(change));
         return shown(query.name(), text);
     }
 
@@ -148,7 +147,7 @@ public final class PartsApi {
         if (!of(query, kind).containsKey(query.name())) {
             throw AlertingException.unknown("there is no " + kind.word() + " " + query.name());
         }
-        entries.edit(query.tenant(), query.version(), List.of(new Change(kind, query.name(), "")), false);
+        entries.edit(query.tenant(), query.version(), List.of(new Change(kind, query.name(), "")));
         return AlertResponse.ok(Map.of("name", query.name(), "removed", true));
     }
 
@@ -169,7 +168,7 @@ public final class PartsApi {
     private void submit(AlertRequest query, List<List<Change>> commands) {
         Optional<Long> version = query.version();
         for (List<Change> changes : commands) {
-            entries.edit(query.tenant(), version, changes, false);
+            entries.edit(query.tenant(), version, changes);
             version = Optional.empty();
         }
     }

@@ -58,7 +58,7 @@ public final class ReceiversApi {
             throw AlertingException.invalid("the alertmanager.yml has a receiver of this name: choose another one");
         }
         Change change = new Change(Kind.RECEIVER, query.name(), text);
-        entries.edit(query.tenant(), query.version(), List.of(change), Receivers.hasConfigs(body));
+        entries.edit(query.tenant(), query.version(), List.of(change));
         ObjectNode shown = shown(query.name(), text);
         warnings.forEach(warning -> shown.withArray("warnings").add(warning));
         return AlertResponse.ok(shown);
@@ -137,8 +137,7 @@ public final class ReceiversApi {
                 List.of(new GroupedAlert(labels, annotations, true, now, 0, "", "1")),
                 Long.toString(now),
                 rounds.courier().settings().externalUrl(),
-                now,
-                true);
+                now);
     }
 
     private CompletableFuture<Trial> handOver(int tenant, String url, AlertGroup group) {
@@ -167,7 +166,7 @@ public final class ReceiversApi {
             throw AlertingException.invalid("there are " + TEMPLATE_FILES_MAX + " template files: delete one first");
         }
         Change change = new Change(Kind.TEMPLATE, query.name(), stored);
-        entries.edit(query.tenant(), query.version(), List.of(change), false);
+        entries.edit(query.tenant(), query.version(), List.of(change));
         return AlertResponse.ok(new TemplateFile(query.name(), query.body()));
     }
 

@@ -53,7 +53,7 @@ public final class ScrapeNotes {
      * Notes a job.
      *
      * @param version as for {@link Entries#edit}
-     * @param isShort whether a node of format 2 can read it
+     * @param isShort whether it has the short form, whose entry clients may read
      * @throws AlertingException if it is too long, or there are too many
      */
     public void put(int tenant, Optional<Long> version, String name, String text, boolean isShort) {
@@ -63,13 +63,12 @@ public final class ScrapeNotes {
                     + " characters: name the targets in a file, split it, or upload it in a"
                     + " prometheus.yml");
         }
-        Change plain = new Change(Kind.SCRAPE, name, isShort ? text : "");
-        if (isShort && !entries.load(tenant).of(Kind.SCRAPE_CONFIG).containsKey(name)) {
-            entries.edit(tenant, version, List.of(plain), false);
-        } else {
-            Change full = new Change(Kind.SCRAPE_CONFIG, name, isShort ? "" : text);
-            entries.edit(tenant, version, List.of(plain, full), true);
-        }
+        entries.edit(
+                tenant,
+                version,
+                List.of(
+                        new Change(Kind.SCRAPE, name, isShort ? text : ""),
+                        new Change(Kind.SCRAPE_CONFIG, name, isShort ? "" : text)));
     }
 
     public Entries entries() {
@@ -89,7 +88,7 @@ public final class ScrapeNotes {
     public void putFile(int tenant, Optional<Long> version, String text, boolean isDryRun) {
         List<Change> changes = ConfigFiles.changes(CONFIG, text);
         if (!isDryRun) {
-            entries.edit(tenant, version, changes, true);
+            entries.edit(tenant, version, changes);
         }
     }
 }

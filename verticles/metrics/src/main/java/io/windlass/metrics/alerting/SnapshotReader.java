@@ -52,7 +52,7 @@ final class SnapshotReader {
 
     private Optional<Snapshot> caughtUp(int tenant, Snapshot last) {
         List<Optional<AlertsQuestion.Page>> found = new ArrayList<>();
-        // A node of format 2 does not know this lookup; the pages tell any other trouble.
+        // The pages tell any trouble.
         Answer answer = log.answer(AlertLog.query(tenant, new ReadChanges(tenant, last.version()), found));
         return answer instanceof Answer.Accepted ? found.get(0).map(last::with) : Optional.empty();
     }

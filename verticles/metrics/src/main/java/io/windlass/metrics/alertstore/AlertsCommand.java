@@ -44,10 +44,7 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         }
     }
 
-    /**
-     * Changes entries that a node of format 2 must not meet. Without changes it only tells whether
-     * the cluster writes format 3.
-     */
+    /** Changes entries, as 0.3.0 does for those that format 2 lacks. It logs an empty change too. */
     @Message(value = 0x0902, format = 3)
     record ChangeNewerEntries(ChangeEntries change) implements AlertsCommand {
         @Override
@@ -85,7 +82,7 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
             implements AlertsCommand {
         /** This command as a client may send it. */
         Read<Command<Alerts>> ofClient() {
-            return changes.stream().anyMatch(change -> change.kind().needsFormat3())
+            return changes.stream().anyMatch(change -> change.kind().isInternal())
                     ? new Read.Bad<>(new Malformed(
                             FieldType.INVALID_FIELD, "changes", "entries of this kind are changed by their own routes"))
                     : Read.good(this);

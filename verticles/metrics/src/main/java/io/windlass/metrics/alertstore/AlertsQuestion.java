@@ -49,7 +49,7 @@ public sealed interface AlertsQuestion extends Question<Alerts> {
         boolean hasSecrets = switch (entry.id().kind()) {
             case RECEIVER -> entry.text().contains("_configs\":");
             case MESSAGE -> entry.text().contains(",\"integration\":\"pagerduty/");
-            default -> entry.id().kind().needsFormat3();
+            default -> entry.id().kind().isInternal();
         };
         return hasSecrets
                 ? "<secret>"

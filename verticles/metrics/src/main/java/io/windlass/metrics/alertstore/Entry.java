@@ -53,8 +53,8 @@ public record Entry(
             return this == ALERT || this == GROUP || this == MESSAGE;
         }
 
-        /** Whether only format 3 has this kind. Clients never read or write such entries. */
-        public boolean needsFormat3() {
+        /** Whether clients never read or write entries of this kind. */
+        public boolean isInternal() {
             return code > SCRAPE.code;
         }
 

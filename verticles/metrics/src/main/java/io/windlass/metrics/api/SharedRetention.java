@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps the retention of each tenant on the log; the file of a store is a copy of it. Before format
- * 3 the files are all there is. Its callers are workers, which may wait.
+ * Keeps the retention of each tenant on the log; the file of a store is a copy of it. Format 2 had
+ * only the files. Its callers are workers, which may wait.
  */
 public final class SharedRetention {
     private final Log log;
@@ -28,10 +28,9 @@ public final class SharedRetention {
     /**
      * The log of the group {@code metrics}.
      *
-     * @param isFormat3 whether the cluster writes format 3
      * @param isFounded whether the group exists; its first request creates it
      */
-    public record Log(Entries entries, BooleanSupplier isFormat3, BooleanSupplier isFounded) {}
+    public record Log(Entries entries, BooleanSupplier isFounded) {}
 
     /**
      * Connects the stores of a node with the log.
@@ -44,14 +43,9 @@ public final class SharedRetention {
         this.isSource = isSource;
     }
 
-    boolean isOnLog() {
-        return log.isFormat3().getAsBoolean();
-    }
-
     /** True, once, if the group is missing and {@code canFound}. Any thread; does not wait. */
     public boolean isToFound(BooleanSupplier canFound) {
         return !hasFounded.get()
-                && isOnLog()
                 && canFound.getAsBoolean()
                 && hasFounded.compareAndSet(false, true)
                 && !log.isFounded().getAsBoolean();
@@ -61,7 +55,7 @@ public final class SharedRetention {
      * Copies the log to the stores; false if it does not answer, and may have another retention.
      */
     public boolean follow() throws IOException {
-        if (!isOnLog() || !log.isFounded().getAsBoolean()) {
+        if (!log.isFounded().getAsBoolean()) {
             return true;
         }
         try {
@@ -84,9 +78,6 @@ public final class SharedRetention {
      * @throws AlertingException if the log does not answer
      */
     public void load() throws IOException {
-        if (!isOnLog()) {
-            return;
-        }
         for (RetentionRow row : log.entries().lookUp(0, new RetentionRow.ReadAll(stores.tenants()))) {
             apply(row);
         }

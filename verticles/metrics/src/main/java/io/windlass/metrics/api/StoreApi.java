@@ -42,18 +42,10 @@ public final class StoreApi {
         return described(store.retention());
     }
 
-    /** The call that sets a retention: on the log, or before format 3 in the file of each node. */
+    /** The call that sets a retention on the log. */
     ApiHandler.Call putRetention(ApiForwarder nodes) {
-        ApiHandler.Call inFiles = nodes.byAll("retention", asked -> {
-            Retention next = wanted(asked);
-            stores.of(asked.tenant()).retention(next);
-            return described(next);
-        });
         Consumer<ApiRequest> announce = nodes.toOthers("follow retention", this::retention);
         return asked -> {
-            if (!shared.isOnLog()) {
-                return inFiles.answer(asked);
-            }
             // The log is read for the tenants that have a store here.
             stores.of(asked.tenant());
             shared.load();

@@ -176,7 +176,7 @@ class DeliveriesTest {
                 .mapToObj(i -> Map.of("alertname", "Down", "instance", "h" + i))
                 .map(labels -> new GroupedAlert(labels, Map.of(), isFiring, START, now, "", ""))
                 .toList();
-        AlertGroup group = new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now, true);
+        AlertGroup group = new AlertGroup("ops", "g", "{}:{}", Map.of(), alerts, "" + seconds, "", now);
         for (Notification one :
                 board().receivers.get("ops").integrations().get(0).notifications(group)) {
             entries.change(0, new Change(Kind.MESSAGE, one.id(), Json.write(one)));

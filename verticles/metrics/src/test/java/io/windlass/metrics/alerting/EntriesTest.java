@@ -76,7 +76,7 @@ class EntriesTest {
     @Test
     void aShorterFileLeavesNoPieceOfTheLongerOne() {
         for (String text : List.of("x" + "\uD83D\uDE00".repeat(25_000), "short", "")) {
-            entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text), true);
+            entries.edit(0, Optional.empty(), ConfigFiles.changes("file", text));
 
             String read =
                     ConfigFiles.text(entries.load(0).of(Kind.CONFIG), "file").orElse("");

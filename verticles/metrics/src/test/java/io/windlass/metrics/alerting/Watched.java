@@ -127,7 +127,7 @@ final class Watched {
         }
         AlertRounds.settle(board, takeOver, now);
         new Announcements(board, now).run();
-        new Dispatcher(board, now, URL, true).run();
+        new Dispatcher(board, now, URL).run();
         board.changes().forEach(this::commit);
         board.committed(snapshot(), false);
     }

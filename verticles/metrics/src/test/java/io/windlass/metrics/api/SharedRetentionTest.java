@@ -3,7 +3,6 @@ package io.windlass.metrics.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
 import io.windlass.kernel.answer.Unavailable;
@@ -48,7 +47,6 @@ class SharedRetentionTest {
     private final LiveRun<Alerts> log = new LiveRun<>(new AlertsFeature());
     private final List<SampleStores> opened = new ArrayList<>();
     private long now = 20_000 * DAY;
-    private volatile boolean isFormat3 = true;
     private volatile boolean isLeaderless;
 
     private final class Node {
@@ -60,8 +58,7 @@ class SharedRetentionTest {
             stores = new SampleStores(directory.resolve(name), 9, () -> now);
             opened.add(stores);
             Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
-            shared = new SharedRetention(
-                    new SharedRetention.Log(entries, () -> isFormat3, () -> true), stores, () -> true);
+            shared = new SharedRetention(new SharedRetention.Log(entries, () -> true), stores, () -> true);
             ClusterPeers alone = new ClusterPeers(name, List.of(), number -> ReplicaLink.NONE, Optional::empty);
             put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
                     .putRetention(new ApiForwarder(vertx, new SampleHolding(alone, stores.directory())));
@@ -125,16 +122,11 @@ class SharedRetentionTest {
 
     @Test
     void aRetentionOfFormat2GoesOnTheLogOnceAfterTheSwitch() throws IOException {
-        isFormat3 = false;
-        isLeaderless = true;
         Node first = new Node("first");
         Node second = new Node("second");
-        assertEquals(new Retention(2, 365, 365), first.put("{'raw_days':2}"));
-        assertEquals(new Retention(4, 365, 365), second.put("{'raw_days':4}"));
-        assertTrue(first.shared.follow());
+        first.stores.of(TENANT).retention(new Retention(2, 365, 365));
+        second.stores.of(TENANT).retention(new Retention(4, 365, 365));
 
-        isFormat3 = true;
-        isLeaderless = false;
         first.shared.follow();
         second.shared.follow();
 

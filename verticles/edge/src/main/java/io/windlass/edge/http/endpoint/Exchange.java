@@ -65,7 +65,7 @@ final class Exchange implements BodyCollector.Receiver, Consumer<Reply> {
         return handler.singles().isPresent()
                 && new Conditions(request, sender).parameters().isEmpty()
                 && caller.orElseThrow().isValid()
-                && handler.singles().get().offer(caller.get(), bytes, header(), this, () -> serve(bytes));
+                && handler.singles().get().offer(caller.get(), bytes, header(), this);
     }
 
     @Override

@@ -28,7 +28,6 @@ final class Exporter {
     private static final long UNKNOWN = -1;
 
     private final EventSink sink;
-    private final int format;
     private final Loop loop;
     private final KnownLeader leadership;
     private long taken = UNKNOWN;
@@ -42,13 +41,8 @@ final class Exporter {
     private boolean isNoting;
     private boolean hasEnded;
 
-    /**
-     * @param format the first event format that supports sink positions; nothing is sent until the
-     *     partition uses it
-     */
-    Exporter(EventSink sink, int format, Loop loop, KnownLeader leadership) {
+    Exporter(EventSink sink, Loop loop, KnownLeader leadership) {
         this.sink = sink;
-        this.format = format;
         this.loop = loop;
         this.leadership = leadership;
     }
@@ -76,9 +70,6 @@ final class Exporter {
         isBusy = false;
         if (!leadership.isHere()) {
             taken = UNKNOWN;
-            return;
-        }
-        if (partition.writableFormat() < format) {
             return;
         }
         if (taken == UNKNOWN) {

@@ -3,7 +3,6 @@ package io.windlass.edge.node.hosting;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.kernel.export.ExportFeature;
-import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.job.Wakeups;
 import io.windlass.kernel.log.LogReader;
 import io.windlass.kernel.partition.Partition;
@@ -105,10 +104,8 @@ final class PartitionRun {
         if (!settings.features().contains(ExportFeature.ONLY)) {
             return List.of();
         }
-        int format =
-                settings.features().stream().mapToInt(Feature::toldFrom).max().orElseThrow();
         return machine.sinks().apply(settings.number()).stream()
-                .map(sink -> new Exporter(sink, format, partitionLoop, leadership))
+                .map(sink -> new Exporter(sink, partitionLoop, leadership))
                 .toList();
     }
 

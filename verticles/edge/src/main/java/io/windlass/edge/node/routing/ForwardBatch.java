@@ -11,9 +11,6 @@ import java.util.function.Consumer;
 
 /** The single commands that one turn of an event loop has for the leader of one partition. Used on that loop. */
 final class ForwardBatch<S> {
-    /** The first format that has all batchable commands. */
-    static final int FORMAT = 3;
-
     private static final int BYTES_MAX = 512 << 10;
 
     private final Feature<S> feature;

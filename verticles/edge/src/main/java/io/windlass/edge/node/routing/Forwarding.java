@@ -3,11 +3,9 @@ package io.windlass.edge.node.routing;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.Codecs;
 import io.windlass.edge.node.hosting.PartitionVerticle;
-import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.format.Formats;
-import io.windlass.kernel.format.RaiseFormat;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -39,9 +37,7 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
     }
 
     /**
-     * Submits {@code commands} in order to the partition's leader, local or remote. If the
-     * partition refuses them for its format, raises that where no operator has to agree, and
-     * submits them once more.
+     * Submits {@code commands} in order to the partition's leader, local or remote.
      *
      * @param onReplies called on the loop that makes this call, with a reply for each
      */
@@ -52,24 +48,14 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
             Consumer<List<Reply>> onReplies) {
         // The open batch leaves first, which keeps the order of commands.
         sendBatch(partition);
-        send(feature, partition, commands, replies -> {
-            int allowed = isTooNew(replies) ? format.allowedFor(feature, peers) : 0;
-            if (allowed > Formats.FIRST) {
-                send(
-                        FormatFeature.ONLY,
-                        partition,
-                        List.of(new RaiseFormat(allowed)),
-                        raised -> send(feature, partition, commands, onReplies));
-            } else {
-                onReplies.accept(replies);
-            }
-        });
+        ListedCommands<S> listed = new ListedCommands<>(feature, codecs, commands);
+        Runnable onDone = () -> onReplies.accept(listed.replies());
+        new CommandDelivery(partition, peers, listed, callers.home(), onDone).start();
     }
 
     /** Submits a single command. Those of one turn for another node travel as one {@link ForwardBatch}. */
     <S> void deliver(Feature<S> feature, PartitionVerticle partition, Command<S> command, Consumer<Reply> onReply) {
-        // During an upgrade, one command that the leader does not know would fail the others.
-        if (!command.isBatchable() || partition.leadership().isHere() || format.inUse() < ForwardBatch.FORMAT) {
+        if (!command.isBatchable() || partition.leadership().isHere()) {
             deliver(feature, partition, List.of(command), replies -> onReply.accept(replies.get(0)));
             return;
         }
@@ -89,32 +75,5 @@ record Forwarding(PeerCalls peers, Codecs codecs, ReplyMailboxes callers, Cluste
         if (batch != null) {
             batch.send(this, partition);
         }
-    }
-
-    /** Whether a command needs a newer format, and none can have been executed. */
-    private static boolean isTooNew(List<Reply> replies) {
-        boolean isTooNew = false;
-        for (Reply reply : replies) {
-            if (reply.isAccepted() || isDoubtful(reply)) {
-                return false;
-            }
-            isTooNew |= FormatFeature.TOO_NEW.equals(reply.answer());
-        }
-        return isTooNew;
-    }
-
-    private static boolean isDoubtful(Reply reply) {
-        return reply.answer() instanceof Unavailable why
-                && (why.reason() == Unavailable.Reason.OUTCOME_UNKNOWN || why.reason() == Unavailable.Reason.FAILED);
-    }
-
-    private <S> void send(
-            Feature<S> feature,
-            PartitionVerticle partition,
-            List<Command<S>> commands,
-            Consumer<List<Reply>> onReplies) {
-        ListedCommands<S> listed = new ListedCommands<>(feature, codecs, commands);
-        Runnable onDone = () -> onReplies.accept(listed.replies());
-        new CommandDelivery(partition, peers, listed, callers.home(), onDone).start();
     }
 }

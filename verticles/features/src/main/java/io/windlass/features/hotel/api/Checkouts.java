@@ -71,17 +71,12 @@ final class Checkouts {
         }
         Reservation.Id id = paying.id;
         return paying.accountId
-                .map(account ->
-                        intent(id, account, place -> fromWallet(new PayReservation(id, account, place), payments)))
+                .map(account -> intent(id, account, place -> new PayFromWallet(new PayReservation(id, account, place))))
                 .orElseGet(() -> {
                     PaymentSettings.Ticket ticket = payments.ticket(request.tenant());
                     String url = paying.returnUrl.orElseThrow();
                     return intent(id, PaymentOrder.HOME, place -> new PayOnline(id, url, ticket, place));
                 });
-    }
-
-    private static Command<Hotels> fromWallet(PayReservation pay, PaymentSettings payments) {
-        return payments.isUpgraded().getAsBoolean() ? new PayFromWallet(pay) : pay;
     }
 
     /** Routes a command that needs the partition of the id {@code other}. */

@@ -12,7 +12,6 @@ import io.windlass.features.hotel.state.Hotel;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.RoomType;
 import io.windlass.features.hotel.state.ZoneType;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer.Success;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -111,7 +110,7 @@ public final class HotelEndpoints {
 
     private HotelEndpoints() {}
 
-    public static Endpoint<Hotels> putHotel(PaymentSettings settings) {
+    public static Endpoint<Hotels> putHotel() {
         return CatalogueEndpoints.CONDITIONS.guard(new Endpoint<>(
                 601,
                 Endpoint.Method.PUT,
@@ -123,7 +122,7 @@ public final class HotelEndpoints {
                 new Verb.Submit<>(
                         RecordEndpoint.result(Hotel.Told.class),
                         List.of(Success.DONE, Success.CREATED),
-                        request -> read(request, settings.isUpgraded().getAsBoolean()))));
+                        HotelEndpoints::read)));
     }
 
     private static Read<Verb.Watching<Hotels>> watch(Request request) {
@@ -135,7 +134,7 @@ public final class HotelEndpoints {
     }
 
     /** The account of a hotel may live in another partition, which the hotel has to know. */
-    private static Read<Verb.Intent<Hotels>> read(Request request, boolean isUpgraded) {
+    private static Read<Verb.Intent<Hotels>> read(Request request) {
         HotelSet set = SET.read(request);
         List<String> kept = SET.fields().stream()
                 .filter(field -> request.find(field).isEmpty())
@@ -144,7 +143,7 @@ public final class HotelEndpoints {
         return Denomination.of(request, "currency", set.currency).then(money -> {
             IntFunction<OwnerCommand> command = partition -> {
                 OwnerCommand.PutHotel put = new OwnerCommand.PutHotel(set.id, set.profile(), money, partition);
-                return isUpgraded ? new OwnerCommand.ChangeHotel(put, kept) : put;
+                return new OwnerCommand.ChangeHotel(put, kept);
             };
             Route route = Route.of(request.tenant(), set.id.hotelId(), set.id.account());
             return Read.good(new Verb.Intent<>(route, command.apply(0), command));

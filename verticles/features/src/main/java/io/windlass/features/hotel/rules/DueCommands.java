@@ -14,8 +14,7 @@ public final class DueCommands {
 
     private DueCommands() {}
 
-    /** The due commands; those that need format 3 only if the cluster {@code isUpgraded}. */
-    public static List<Command<Hotels>> of(Hotels committed, Deadlines deadlines, boolean isUpgraded) {
+    public static List<Command<Hotels>> of(Hotels committed, Deadlines deadlines) {
         List<Command<Hotels>> due = new ArrayList<>();
         for (RefusedRefunds.Refused one : committed.refused.due(committed, deadlines, DUE_MAX)) {
             due.add(
@@ -24,25 +23,21 @@ public final class DueCommands {
                             : new CancelReservation(one.id(), "", false, List.of()));
         }
         committed.byEnd.due(deadlines, DUE_MAX).forEach(one -> due.add(new EndDraft(one.id())));
-        if (isUpgraded) {
-            List<Night.Id> unpacked = committed.nights.unpacked();
-            if (!unpacked.isEmpty()) {
-                due.add(new PackNights(unpacked));
-            }
-            committed
-                    .agenda
-                    .releases(deadlines, DUE_MAX)
-                    .map(StayCommand.ReleaseCardMoney::new)
-                    .forEach(due::add);
-            committed
-                    .agenda
-                    .retries(deadlines, DUE_MAX)
-                    .map(StayCommand.RetryOpenRefunds::new)
-                    .forEach(due::add);
-            due.addAll(committed.archive().due(deadlines));
-        } else {
-            deadlines.again();
+        List<Night.Id> unpacked = committed.nights.unpacked();
+        if (!unpacked.isEmpty()) {
+            due.add(new PackNights(unpacked));
         }
+        committed
+                .agenda
+                .releases(deadlines, DUE_MAX)
+                .map(StayCommand.ReleaseCardMoney::new)
+                .forEach(due::add);
+        committed
+                .agenda
+                .retries(deadlines, DUE_MAX)
+                .map(StayCommand.RetryOpenRefunds::new)
+                .forEach(due::add);
+        due.addAll(committed.archive().due(deadlines));
         return due;
     }
 }

@@ -29,7 +29,7 @@ record NightsPacked(PackNights cause) implements HotelEvent {
         return cause;
     }
 
-    /** Logs {@code event}, behind the first of these events unless an upgrade is under way. */
+    /** Logs {@code event}, behind the first of these events. A log of format 2 has it alone. */
     static Outcome<Hotels> before(HotelEvent event, Hotels state) {
         return state.nights.isPacking()
                 ? Outcome.logged(event)

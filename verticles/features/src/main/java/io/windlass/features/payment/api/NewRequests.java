@@ -13,7 +13,6 @@ import io.windlass.features.payment.state.PaymentDetails;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
-import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.RiskRules;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeAccount;
@@ -66,16 +65,13 @@ final class NewRequests {
                     max = 100,
                     pattern = "^acct_[A-Za-z0-9]+$")
             Optional<String> stripeAccount) {
-        Read<SellerCommand> command(Request request, PaymentSettings settings) {
+        Read<SellerCommand> command(Request request) {
             boolean keepsFee = !names(SELLER, request, "fee_percent");
             boolean keepsAccount = !names(SELLER, request, "stripe_account");
             return Denomination.of(request, "currency", currency).then(money -> {
                 SellerCommand.PutSeller put = new SellerCommand.PutSeller(
                         id, name, money, fee(feePercent.orElse("0")), stripeAccount.orElse(""));
-                return Read.good(
-                        settings.isUpgraded().getAsBoolean()
-                                ? new SellerCommand.ChangeSeller(put, keepsFee, keepsAccount)
-                                : put);
+                return Read.good(new SellerCommand.ChangeSeller(put, keepsFee, keepsAccount));
             });
         }
 
@@ -178,10 +174,7 @@ final class NewRequests {
             @Property(value = "Whether you have paid the seller yourself.", defaultValue = "false")
             boolean manual) {
         SellerCommand command(PaymentSettings settings) {
-            return settings.isUpgraded().getAsBoolean() || manual || settings.psp() == Psp.NONE
-                    ? new SellerCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual)
-                    : new SellerCommand.PayOut(
-                            id, sellerId, amount, settings.stripe().isUsed());
+            return new SellerCommand.RequestPayout(id, sellerId, amount, settings.psp(), manual);
         }
     }
 
@@ -202,12 +195,12 @@ final class NewRequests {
                         !names(ACCOUNT, request, "webhook_secret"))));
     }
 
-    static Endpoint<Payments> putSeller(String path, PaymentSettings settings) {
+    static Endpoint<Payments> putSeller(String path) {
         return submits(
                 RecordEndpoint.put(701, path, Endpoint.Scope.OPERATE, "Creates or updates a seller"),
                 SELLER,
                 Seller.Shown.class,
-                (made, request) -> made.command(request, settings));
+                NewSeller::command);
     }
 
     static Endpoint<Payments> openPayment(String path, PaymentSettings settings) {

@@ -108,7 +108,7 @@ public final class PaymentEndpoints {
     public static List<Endpoint<Payments>> all(PaymentSettings settings) {
         Stream<Endpoint<Payments>> asked = Stream.concat(
                 Stream.of(
-                        CONDITIONS.guard(NewRequests.putSeller(SELLER, settings)),
+                        CONDITIONS.guard(NewRequests.putSeller(SELLER)),
                         closing(733, "/close", "Refuses new payments to a seller", true),
                         closing(734, "/reopen", "Accepts payments to a seller again", false),
                         NewRequests.putStripeAccount(STRIPE),

@@ -3,7 +3,6 @@ package io.windlass.features.payment.reconciliation;
 import io.windlass.features.payment.rules.Home;
 import io.windlass.features.payment.sandbox.PaymentPages;
 import io.windlass.features.payment.state.Mismatch;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Reconciliation;
 import io.windlass.features.payment.state.UtcDay;
@@ -38,7 +37,7 @@ public final class BookPages {
 
     private BookPages() {}
 
-    public static List<Page<Payments>> all(PaymentSettings settings) {
+    public static List<Page<Payments>> all() {
         return List.of(
                 new Page<>(
                         Method.GET,
@@ -56,7 +55,7 @@ public final class BookPages {
                                 PaymentPages.JSON,
                                 FileOptions.NAMES),
                         Optional.of(Scope.OPERATE),
-                        new Uploads(settings)),
+                        new Uploads()),
                 new Page<>(
                         Method.GET,
                         "/v1/reconciliations/{reconciliation_id}/mismatches",
@@ -105,15 +104,15 @@ public final class BookPages {
         return Optional.of(new PageAnswer(200, "text/csv; charset=utf-8", Map.of(), csv));
     }
 
-    private static Page.Parts<Payments> reconcile(PageRequest request, PaymentSettings settings) {
+    private static Page.Parts<Payments> reconcile(PageRequest request) {
         Map<String, String> parameters = request.parameters();
         Optional<String> psp = Optional.ofNullable(parameters.get(PSP));
         Read<Upload> upload = known(parameters.keySet(), FileOptions.NAMES)
                 .then(any -> psp.orElse(Upload.SANDBOX).matches(Upload.SANDBOX + "|" + Upload.STRIPE)
                         ? day(request)
                         : Read.bad(FieldType.INVALID_FIELD, PSP, "psp must be sandbox or stripe"))
-                .then(day -> FileOptions.of(parameters)
-                        .then(options -> Read.good(new Upload(request, day, psp, options, settings))));
+                .then(day ->
+                        FileOptions.of(parameters).then(options -> Read.good(new Upload(request, day, psp, options))));
         return upload instanceof Read.Bad<Upload> bad
                 ? (bytes, isLast) -> Upload.reading(new Read.Bad<>(bad.why()))
                 : ((Read.Good<Upload>) upload).value();
@@ -129,7 +128,7 @@ public final class BookPages {
         return Read.good(true);
     }
 
-    private record Uploads(PaymentSettings settings) implements Page.PartsReader<Payments> {
+    private record Uploads() implements Page.PartsReader<Payments> {
         @Override
         public Route route(PageRequest request) {
             return Home.route(request.tenant());
@@ -137,7 +136,7 @@ public final class BookPages {
 
         @Override
         public Page.Parts<Payments> open(PageRequest request) {
-            return reconcile(request, settings);
+            return reconcile(request);
         }
     }
 

@@ -3,7 +3,6 @@ package io.windlass.features.payment.reconciliation;
 import io.windlass.features.payment.rules.Home;
 import io.windlass.features.payment.rules.ModeCommand;
 import io.windlass.features.payment.state.Payment;
-import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.Reconciliation;
@@ -53,7 +52,6 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     private final UtcDay day;
     private final Optional<String> namedPsp;
     private final FileOptions options;
-    private final PaymentSettings settings;
     private final SettlementFile file;
 
     private final ArrayDeque<SettlementColumns.Line> lines = new ArrayDeque<>();
@@ -63,12 +61,11 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     private boolean isCompared;
     private long missingFromNanos;
 
-    Upload(PageRequest request, UtcDay day, Optional<String> namedPsp, FileOptions options, PaymentSettings settings) {
+    Upload(PageRequest request, UtcDay day, Optional<String> namedPsp, FileOptions options) {
         this.request = request;
         this.day = day;
         this.namedPsp = namedPsp;
         this.options = options;
-        this.settings = settings;
         this.file = new SettlementFile(options);
 
         this.missingFromNanos = day.firstNanos();
@@ -147,11 +144,8 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
                 Home.intent(
                         tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)),
                 Plan.Done::new);
-        return settings.isUpgraded().getAsBoolean()
-                ? new Plan.Execute<>(
-                        Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)),
-                        Plan.ifAccepted(() -> store))
-                : store;
+        return new Plan.Execute<>(
+                Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)), Plan.ifAccepted(() -> store));
     }
 
     @Override

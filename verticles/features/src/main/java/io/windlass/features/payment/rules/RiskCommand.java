@@ -83,7 +83,7 @@ public sealed interface RiskCommand extends PaymentCommand {
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Outcome<Payments> plain = failure.decide(state, moment);
             return plain instanceof Outcome.Logged<Payments>
-                    ? Outcome.preferring(new RiskEvent.ReviewDeferred(this), new RiskEvent.ReviewNoted(failure))
+                    ? Outcome.logged(new RiskEvent.ReviewDeferred(this))
                     : plain;
         }
     }

@@ -162,7 +162,7 @@ public sealed interface SellerCommand extends PaymentCommand {
         }
     }
 
-    /** Pays money out to a seller, in a cluster that does not write format 3 yet. */
+    /** Pays money out to a seller: the last step of {@link RequestPayout}, and all that format 2 logged. */
     @Message(value = 0x0709, version = 2, format = 2)
     record PayOut(
             Payout.Id id,

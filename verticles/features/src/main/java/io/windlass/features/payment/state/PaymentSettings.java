@@ -5,7 +5,6 @@ import java.time.LocalTime;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -18,8 +17,6 @@ import java.util.function.Supplier;
  * @param nightly the UTC time at which the previous day is reconciled; empty for never
  * @param entropy the source of tokens and secrets
  * @param hasSandbox whether the sandbox is the provider if there is no Stripe account
- * @param isUpgraded whether the cluster writes format 3; until then requests become released
- *     commands
  */
 public record PaymentSettings(
         Supplier<String> origin,
@@ -28,9 +25,8 @@ public record PaymentSettings(
         Stripe stripe,
         Optional<LocalTime> nightly,
         Entropy entropy,
-        boolean hasSandbox,
-        BooleanSupplier isUpgraded) {
-    /** Settings with the sandbox as the default, in the newest format. */
+        boolean hasSandbox) {
+    /** Settings with the sandbox as the default. */
     public PaymentSettings(
             Supplier<String> origin,
             String sandboxWebhooks,
@@ -38,11 +34,8 @@ public record PaymentSettings(
             Stripe stripe,
             Optional<LocalTime> nightly,
             Entropy entropy) {
-        this(origin, sandboxWebhooks, faults, stripe, nightly, entropy, true, () -> true);
+        this(origin, sandboxWebhooks, faults, stripe, nightly, entropy, true);
     }
-
-    /** The format from which on {@code isUpgraded} holds. */
-    public static final int FORMAT = 3;
 
     /** The longest return URL. */
     public static final int URL_CHARS_MAX = 500;
@@ -109,8 +102,7 @@ public record PaymentSettings(
     /** Draws the credentials of a new checkout page. */
     public Ticket ticket(int tenant) {
         String token = tenant + "-" + word();
-        boolean isMarked = isUpgraded.getAsBoolean() || psp() == Psp.NONE;
-        return new Ticket(token, isMarked ? psp().marked(word()) : word(), stripe.isUsed());
+        return new Ticket(token, psp().marked(word()), stripe.isUsed());
     }
 
     /** The provider of the tenants that have no account of their own. */

@@ -136,7 +136,7 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
     Verb.Intent<Payments> intent() {
         StripeFeed.Id feed = feed();
         Payment.Id id = payment.orElse(new Payment.Id(feed.tenant(), ""));
-        if (isOfSession() || !settings.isUpgraded().getAsBoolean()) {
+        if (isOfSession()) {
             return Home.intent(id.tenant(), StripeCommand.NoteSession.ofWebhook(id, type, object));
         }
         List<BalanceEntry> entries = object.objects("balance_transactions").stream()

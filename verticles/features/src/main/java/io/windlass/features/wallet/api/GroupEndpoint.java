@@ -2,7 +2,6 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.features.wallet.holds.HoldLeg;
 import io.windlass.features.wallet.ledger.Amounts;
-import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Note;
@@ -72,11 +71,7 @@ final class GroupEndpoint {
                         "a hold of the first payer has the id of the group: use another hold_id");
             }
         }
-        Note note = Note.of(request);
-        if (note.hasText() && !note.hasDetails()) {
-            return Read.good(AwaitFormat.intent(request));
-        }
-        legs.set(0, legs.get(0).with(note));
+        legs.set(0, legs.get(0).with(Note.of(request)));
         List<Route> routes = legs.stream().map(leg -> route(request, id, leg)).toList();
         GroupIntent group = new GroupIntent(Catalog.of(request), id, routes, isAwaited);
         return Read.good(

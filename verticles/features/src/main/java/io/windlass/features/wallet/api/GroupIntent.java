@@ -53,8 +53,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
     private Plan.Step<Wallets> fund(GuardedRequest request, int partitions, int first) {
         Verb.Intent<Wallets> intent = request.intent().in(partitions, first);
         HoldGroup group = (HoldGroup) intent.command();
-        if (!group.note().hasDetails()
-                || group.legs().stream().allMatch(leg -> leg.from().partition() == group.coordinator())) {
+        if (group.legs().stream().allMatch(leg -> leg.from().partition() == group.coordinator())) {
             return request.begin(partitions, first);
         }
         return new Fundings(tenant(), group.legs(), catalog)

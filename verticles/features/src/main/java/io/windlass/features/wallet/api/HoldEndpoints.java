@@ -12,7 +12,6 @@ import io.windlass.features.wallet.holds.HoldEvent;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.holds.LegsApplied;
 import io.windlass.features.wallet.holds.PlaceHold;
-import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Note;
 import io.windlass.features.wallet.ledger.WalletFields;
@@ -119,9 +118,6 @@ final class HoldEndpoints {
     }
 
     private static Read<Verb.Intent<Wallets>> capture(Request request) {
-        if (Note.of(request).hasText() && !request.writes(Note.FORMAT)) {
-            return Read.good(AwaitFormat.intent(request));
-        }
         HoldCommand.Target target = target(request);
         String to = request.find(WalletFields.RECEIVER).orElse("");
         return Read.good(new Verb.Intent<>(
@@ -142,7 +138,7 @@ final class HoldEndpoints {
                 request.find(WalletFields.PART).orElse(""),
                 request.find(WalletFields.FINAL).orElse(false),
                 isAcross,
-                note.hasDetails() ? note.paidBy(target.holdId().words()) : note);
+                note.paidBy(target.holdId().words()));
     }
 
     private static Read<Verb.Intent<Wallets>> release(Request request) {

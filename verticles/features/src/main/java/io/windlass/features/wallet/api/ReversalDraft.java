@@ -23,7 +23,6 @@ import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -120,9 +119,6 @@ final class ReversalDraft {
     private Answer ofParts(Transaction found) {
         if (!found.hasMoved() || found.legs().isEmpty()) {
             return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
-        }
-        if (!request.writes(Note.FORMAT)) {
-            return FormatFeature.TOO_NEW;
         }
         Optional<Long> leg = request.find(WalletFields.LEG);
         Optional<String> to = request.find(WalletFields.PAID);

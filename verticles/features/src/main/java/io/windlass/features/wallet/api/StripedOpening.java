@@ -14,7 +14,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +38,9 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
                 isStriped ? Optional.of(first -> new StripedOpening(opening, first)) : Optional.empty());
     }
 
-    /** Until an upgrade has raised the format, the account is opened without stripes. */
     @Override
     public Step<Wallets> begin(int partitions) {
-        return submit(
-                new StripingCommand.OpenStriped(opening, first, partitions),
-                answer -> answer.equals(FormatFeature.TOO_NEW) ? submit(opening, this::decided) : decided(answer));
+        return submit(new StripingCommand.OpenStriped(opening, first, partitions), this::decided);
     }
 
     private Step<Wallets> submit(Command<Wallets> command, Function<Answer, Step<Wallets>> then) {
@@ -58,8 +54,7 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
         Id128 name = Wallets.name(opening.tenant(), opening.accountId());
         Step<Wallets> alike =
                 StripedChange.whenAlike(name, account -> new Answer.Accepted(accepted.success(), account.document()));
-        // Without the mark, which format 2 refuses, ids of the account are looked for in all
-        // partitions.
+        // Without the mark, ids of the account are looked for in all partitions.
         return accepted.success() == Answer.Success.CREATED
                 ? submit(new ClaimIds(List.of(IdClaim.complete(name))), any -> alike)
                 : alike;

@@ -9,7 +9,6 @@ import io.windlass.features.wallet.history.TrialBalance;
 import io.windlass.features.wallet.history.WantedPayment;
 import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.Amounts;
-import io.windlass.features.wallet.ledger.AwaitFormat;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.Note;
@@ -184,9 +183,6 @@ final class TransferEndpoints {
         String from = request.get(WalletFields.FROM);
         String to = request.get(WalletFields.TO);
         Note written = valueDate.isPresent() ? Note.of(request) : Note.ofTransfer(request, List.of(from, to));
-        if (valueDate.isPresent() && !written.hasDetails()) {
-            return Read.good(AwaitFormat.intent(request));
-        }
         Note note = valueDate.isPresent() ? written.dated(valueDate) : written.hasText() ? written : Note.NONE;
         return transfer(request, WalletFields.TRANSACTION_ID, from, to)
                 .then(plain -> Read.good(intent(request, plain.with(note))));

@@ -12,7 +12,7 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.CreditDecided;
+import io.windlass.features.wallet.legacy.CreditDecided;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.rule.CommandId;

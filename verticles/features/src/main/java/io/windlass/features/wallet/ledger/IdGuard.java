@@ -6,7 +6,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayList;
@@ -31,8 +30,7 @@ import java.util.stream.IntStream;
  * </pre>
  *
  * <p>Only the claim decides a race. The look keeps a request that will be refused from claiming
- * anything, and finds the ids that were stored without claims. While the cluster writes format 2,
- * the look is all there is.
+ * anything, and finds the ids that were stored without claims.
  */
 public final class IdGuard {
     private static final int CLAIMS_MAX = 1_024;
@@ -155,9 +153,7 @@ public final class IdGuard {
                     || (answer instanceof Unavailable lost && lost.reason() == Unavailable.Reason.OUTCOME_UNKNOWN)) {
                 return new Plan.Retry<>(this::begin, Unavailable.UNDER_WAY);
             }
-            return answer instanceof Answer.Accepted || answer.equals(FormatFeature.TOO_NEW)
-                    ? claim(rest)
-                    : new Plan.Done<>(answer);
+            return answer instanceof Answer.Accepted ? claim(rest) : new Plan.Done<>(answer);
         });
     }
 }

@@ -21,9 +21,7 @@ import java.util.Optional;
  *  8 = part) | [flags u8 | id 16 | [id text] | amount u64 | [part 16]] | [day u32 | hold text]
  * </pre>
  *
- * <p>Format 2 has no details and no part, so an edge adds them only once the cluster writes {@link
- * #FORMAT}. A request with details follows the rules of that format; logged requests without them
- * keep their outcome when they are replayed.
+ * <p>Format 2 has no details and no part. Its logged requests keep their outcome when they are replayed.
  *
  * @param description free text, may be empty
  * @param metadata client-defined strings
@@ -72,17 +70,16 @@ public record Note(String description, Metadata metadata, Optional<Original> ori
         this(description, metadata, original, Optional.empty());
     }
 
-    /** The description and the metadata of a request, with details if the cluster writes them. */
+    /** The description and the metadata of a request. */
     public static Note of(Request request) {
         return of(
                 request.find(WalletFields.DESCRIPTION).orElse(""),
-                request.find(WalletFields.METADATA).orElse(Metadata.NONE),
-                request.writes(FORMAT));
+                request.find(WalletFields.METADATA).orElse(Metadata.NONE));
     }
 
-    /** The note of a request; {@code hasDetails} if the cluster writes {@link #FORMAT}. */
-    public static Note of(String description, Metadata metadata, boolean hasDetails) {
-        return new Note(description, metadata, Optional.empty(), hasDetails ? BLANK_DETAILS : Optional.empty());
+    /** The note of a request. */
+    public static Note of(String description, Metadata metadata) {
+        return new Note(description, metadata, Optional.empty(), BLANK_DETAILS);
     }
 
     /**

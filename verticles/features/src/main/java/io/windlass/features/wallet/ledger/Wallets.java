@@ -82,6 +82,9 @@ public abstract class Wallets implements ChannelState {
      */
     public abstract WalletEvent crossing(Transfer transfer, boolean isTried, int partition, Moment moment);
 
+    /** The first event of such a Saga in format 2, with which a replay verifies old logs. */
+    public abstract WalletEvent legacyCrossing(Transfer transfer, int partition, boolean isAwaited);
+
     /** The notices that external consumers get of an event. */
     public abstract List<Notice> notices(WalletEvent event, Moment moment);
 

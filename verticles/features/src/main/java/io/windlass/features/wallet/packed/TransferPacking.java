@@ -37,7 +37,6 @@ public final class TransferPacking implements Packing<Wallets> {
     private static final Optional<Note> NO_NOTE = Optional.of(Note.NONE);
 
     private final int tenant;
-    private final boolean hasDetails;
     private final Catalog catalog;
     private final ItemTexts texts;
     private final WrittenTransfers transfers;
@@ -47,7 +46,6 @@ public final class TransferPacking implements Packing<Wallets> {
 
     public TransferPacking(Around around, ItemTexts texts, ItemOutcomes outcomes) {
         this.tenant = around.tenant();
-        this.hasDetails = around.writes(Note.FORMAT);
         this.catalog = around.shared(Catalog.class);
         this.texts = texts;
         this.transfers = new WrittenTransfers(tenant, catalog, texts, outcomes);
@@ -89,7 +87,7 @@ public final class TransferPacking implements Packing<Wallets> {
                         instanceof Read.Good<String> text)) {
             return Optional.empty();
         }
-        Note note = Note.of(text.value(), metadata.get(), hasDetails);
+        Note note = Note.of(text.value(), metadata.get());
         return note.hasText() ? Optional.of(note) : NO_NOTE;
     }
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The phases of a transfer between two partitions. */
-final class SagaPhases {
+public final class SagaPhases {
     private static final String SAGA = "saga";
 
     private SagaPhases() {}
 
     /** The money is held; the other partition has not answered. */
-    static Phases begun(Moment moment, int partition) {
+    public static Phases begun(Moment moment, int partition) {
         return new Phases(SAGA, List.of(reserved(moment), Phases.pending(partition, "credit")));
     }
 
@@ -23,12 +23,9 @@ final class SagaPhases {
                 SAGA, List.of(Phases.row(Phases.SOURCE, "reserve", Phases.REFUSED, moment, Optional.of(why))));
     }
 
-    /** The phases of a saga that ended at {@code moment}. */
-    static Phases ended(TransferEnded event, Moment moment) {
-        Moment begun = new Moment(moment.partition(), event.begun(), event.begunNanos());
-        EndTransfer cause = event.cause();
-        Moment there = new Moment(event.partition(), cause.sequence(), cause.timeNanos());
-        boolean isDone = cause.rejection().isEmpty();
+    /** The phases of a saga that the destination decided at {@code there}, and that ended at {@code moment}. */
+    public static Phases ended(Moment begun, Moment there, Optional<WalletRejection> rejection, Moment moment) {
+        boolean isDone = rejection.isEmpty();
         String credit = isDone ? "CREDITED" : Phases.REFUSED;
         String end = isDone ? "settle" : "release";
         String ended = isDone ? "SETTLED" : "RELEASED";
@@ -36,7 +33,7 @@ final class SagaPhases {
                 SAGA,
                 List.of(
                         reserved(begun),
-                        Phases.row(Phases.DESTINATION, "credit", credit, there, cause.rejection()),
+                        Phases.row(Phases.DESTINATION, "credit", credit, there, rejection),
                         Phases.row(Phases.SOURCE, end, ended, moment, Optional.empty())));
     }
 

@@ -2,9 +2,6 @@ package io.windlass.features.wallet.saga;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Id128;
-import io.windlass.base.wire.Sink;
-import io.windlass.base.wire.Source;
-import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.rule.Moment;
@@ -16,8 +13,6 @@ import java.util.Optional;
 
 /** The open transfers to other partitions. */
 public final class Sagas {
-    private static final int USUAL_BYTES = 96;
-
     private final Rows<OpenTransfer> open;
     private final ByteStore bytes;
     private final Listener onEnd;
@@ -62,18 +57,8 @@ public final class Sagas {
         return bytes.get(row.reference());
     }
 
-    OpenTransfer open(Id128 source, Id128 id) {
+    public OpenTransfer open(Id128 source, Id128 id) {
         return find(source, id).orElseThrow(() -> new Invariant("a transfer ends that is not open"));
-    }
-
-    Transfer transfer(OpenTransfer row) {
-        return Transfer.read(new Source(bytes(row)));
-    }
-
-    void begin(Transfer transfer, int partition, Moment moment) {
-        Sink sink = new Sink(USUAL_BYTES);
-        transfer.write(sink);
-        begin(transfer.from().name(), transfer.id().value(), sink.toBytes(), partition, moment);
     }
 
     /** Opens a transfer; {@code transfer} begins with its canonical form. */

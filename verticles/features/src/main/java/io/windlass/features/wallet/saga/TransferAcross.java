@@ -3,7 +3,6 @@ package io.windlass.features.wallet.saga;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.wallet.ledger.AccountView;
-import io.windlass.features.wallet.ledger.Touched;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
@@ -21,17 +20,10 @@ import java.util.Optional;
 /**
  * Moves money to an account in another partition: transfer | partition u32 | awaited u8.
  *
- * <pre>
- *   source's partition                        destination's partition
- *   TransferAcross
- *     TransferReserved   --CreditTransfer-->  CreditDecided: credited or refused
- *     TransferEnded      &lt;--EndTransfer-----
- * </pre>
- *
  * <p>The money is held at the source until the other partition replies, and is then settled or
  * released. Nothing that was posted is ever taken back.
  *
- * <p>Format 3 logs the same steps as the events of {@code features.wallet.runs}.
+ * <p>The steps are logged as the events of {@code features.wallet.runs}.
  *
  * @param transfer the request
  * @param partition the partition of the destination account
@@ -69,12 +61,9 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
         if (full.isPresent()) {
             return Outcome.answered(full.get());
         }
-        long held = source.held() + amount;
         return Outcome.preferring(
-                state.crossing(wanted, false, partition, moment),
-                new TransferReserved(
-                        new TransferAcross(wanted, partition, isAwaited),
-                        Touched.of(state, source, source.posted(), held)));
+                state.crossing(wanted, /* isTried= */ false, partition, moment),
+                state.legacyCrossing(wanted, partition, isAwaited));
     }
 
     private Outcome<Wallets> refuse(Transfer wanted, WalletRejection why, long available) {
@@ -107,7 +96,7 @@ public record TransferAcross(Transfer transfer, int partition, boolean isAwaited
         return committed.begun(transfer.from().name(), transfer.id().value()) != 0;
     }
 
-    static TransferAcross read(Source source) {
+    public static TransferAcross read(Source source) {
         return new TransferAcross(Transfer.read(source), source.u32(), source.u8() != 0);
     }
 }

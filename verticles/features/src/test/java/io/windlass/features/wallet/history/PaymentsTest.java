@@ -8,9 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.features.wallet.PartitionedWallet;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.Members;
-import io.windlass.kernel.format.FormatFeature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -84,9 +82,6 @@ class PaymentsTest {
         Map<String, String> dated = Map.of("date", "2019-01-01");
         wallet.writeDetails(false);
         wallet.transfer("old", "bank", BUYER, "1.00", "metadata", dated);
-        has(
-                wallet.transfer("early", "bank", BUYER, "1.00", "value_date", "2020-02-02"),
-                JsonText.of(FormatFeature.TOO_NEW));
         wallet.writeDetails(true);
         wallet.transfer("new", "bank", BUYER, "1.00", "metadata", dated, "description", "rent");
         wallet.transfer("dated", "bank", BUYER, "1.00", "metadata", dated, "value_date", "2020-02-02");

@@ -14,7 +14,7 @@ import io.windlass.features.wallet.ledger.Metadata;
 import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.features.wallet.saga.EndTransfer;
+import io.windlass.features.wallet.legacy.EndTransfer;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelAddress;
 import io.windlass.kernel.channel.Mail;

@@ -11,7 +11,6 @@ import java.util.Map;
  * @param sequence tells this notification from the group's others; it stays the same when a round
  *     is planned again
  * @param externalUrl the address of the node for people; may be empty
- * @param isFormat3 whether the log may take a message of several entries
  */
 public record AlertGroup(
         String receiver,
@@ -21,12 +20,11 @@ public record AlertGroup(
         List<GroupedAlert> alerts,
         String sequence,
         String externalUrl,
-        long now,
-        boolean isFormat3) {
+        long now) {
 
     /** Some of the alerts; {@code suffix} gives their messages ids of their own. */
     AlertGroup with(List<GroupedAlert> some, String suffix) {
-        return new AlertGroup(receiver, key, groupKey, labels, some, sequence + suffix, externalUrl, now, isFormat3);
+        return new AlertGroup(receiver, key, groupKey, labels, some, sequence + suffix, externalUrl, now);
     }
 
     boolean isFiring() {

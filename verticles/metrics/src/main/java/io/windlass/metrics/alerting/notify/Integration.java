@@ -76,7 +76,7 @@ public final class Integration {
         for (Notification message : messages(group)) {
             if (message.fits()) {
                 entries.add(message);
-            } else if (group.isFormat3() && message.body().length() <= LongBodies.CHARS_MAX) {
+            } else if (message.body().length() <= LongBodies.CHARS_MAX) {
                 entries.addAll(LongBodies.split(message));
             } else {
                 return Optional.empty();

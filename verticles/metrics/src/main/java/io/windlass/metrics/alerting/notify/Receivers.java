@@ -101,8 +101,8 @@ public final class Receivers {
         return new Receiver(List.copyOf(all), forms.alertmanager());
     }
 
-    /** Whether a receiver has integrations of Alertmanager, which need format 3. */
-    public static boolean hasConfigs(JsonNode receiver) {
+    /** Whether a receiver has integrations of Alertmanager. */
+    private static boolean hasConfigs(JsonNode receiver) {
         return receiver.properties().stream().anyMatch(one -> one.getKey().endsWith(CONFIGS));
     }
 

@@ -41,8 +41,7 @@ final class Groups {
                 alerts,
                 "1",
                 "http://node.example",
-                START + 90_000,
-                true);
+                START + 90_000);
     }
 
     static AlertGroup of(int hosts, String summary, boolean isFiring) {

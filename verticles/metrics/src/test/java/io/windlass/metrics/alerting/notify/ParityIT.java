@@ -105,7 +105,7 @@ class ParityIT {
         String groupKey = "{}:{Zone=\"eu\", alertname=\"HostDown\"}";
         Groups.send(
                 receiver,
-                new AlertGroup("team.a", "", groupKey, GROUP, alerts, "", "http://node.example", 0, true),
+                new AlertGroup("team.a", "", groupKey, GROUP, alerts, "", "http://node.example", 0),
                 (call, onResult) -> {
                     ours.put(URI.create(((HttpCall) call).url()).getPath(), ((HttpCall) call).body());
                     onResult.accept(CallResult.of(200, JsonMembers.NONE));

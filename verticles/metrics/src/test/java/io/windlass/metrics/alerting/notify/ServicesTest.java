@@ -161,11 +161,8 @@ class ServicesTest {
                 int[] points = random.ints(random.nextInt(1_000), 1, 0x800).toArray();
                 alerts.add(Groups.alert("h" + i, new String(points, 0, points.length), i % 3 > 0));
             }
-            boolean isFormat3 = seed % 2 == 0;
             services.taken.clear();
-            send(
-                    "webhook: {url: 'URL/hook'}",
-                    new AlertGroup("ops", "key", "", ONE.labels(), alerts, "1", "", 0, isFormat3));
+            send("webhook: {url: 'URL/hook'}", new AlertGroup("ops", "key", "", ONE.labels(), alerts, "1", "", 0));
 
             List<String> heard = new ArrayList<>();
             services.taken("/hook")
@@ -177,7 +174,7 @@ class ServicesTest {
                             .toList(),
                     heard.stream().sorted().toList(),
                     "seed " + seed);
-            assertEquals(isFormat3, services.taken("/hook").size() == 1, "seed " + seed);
+            assertEquals(1, services.taken("/hook").size(), "seed " + seed);
         }
     }
 }

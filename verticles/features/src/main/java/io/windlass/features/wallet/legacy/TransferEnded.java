@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.saga;
+package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
@@ -12,6 +12,8 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.SagaPhases;
+import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.Message;
@@ -94,7 +96,11 @@ public record TransferEnded(
 
     @Override
     public Phases phases(Moment moment) {
-        return SagaPhases.ended(this, moment);
+        return SagaPhases.ended(
+                new Moment(moment.partition(), begun, begunNanos),
+                new Moment(partition, cause.sequence(), cause.timeNanos()),
+                cause.rejection(),
+                moment);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.saga;
+package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;

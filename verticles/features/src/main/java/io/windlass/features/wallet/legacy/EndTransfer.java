@@ -1,4 +1,4 @@
-package io.windlass.features.wallet.saga;
+package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
@@ -9,6 +9,8 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.OpenTransfer;
+import io.windlass.features.wallet.saga.Sagas;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
@@ -51,7 +53,7 @@ public record EndTransfer(
             return ChannelCommand.early("the transfer that ends");
         }
         OpenTransfer open = Sagas.of(state).open(source, id);
-        Transfer transfer = Sagas.of(state).transfer(open);
+        Transfer transfer = Transfer.read(new Source(Sagas.of(state).bytes(open)));
         AccountView account = state.debited();
         state.view(source, account);
         long amount = transfer.amount();

@@ -1,7 +1,8 @@
-package io.windlass.features.wallet.saga;
+package io.windlass.features.wallet.legacy;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.wallet.ledger.AccountView;
 import io.windlass.features.wallet.ledger.Begun;
 import io.windlass.features.wallet.ledger.Crossings;
 import io.windlass.features.wallet.ledger.Phases;
@@ -10,6 +11,9 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.features.wallet.saga.SagaPhases;
+import io.windlass.features.wallet.saga.Sagas;
+import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.channel.ChannelAddress;
@@ -24,6 +28,15 @@ import io.windlass.kernel.rule.Moment;
  */
 @Message(value = 0x018A, format = Crossings.FORMAT)
 public record TransferReserved(TransferAcross cause, Touched from) implements TransferEvent {
+    private static final int USUAL_BYTES = 96;
+
+    /** The event that format 2 logged for {@code cause}, whose source is in {@link Wallets#debited}. */
+    public static TransferReserved of(TransferAcross cause, Wallets state) {
+        AccountView source = state.debited();
+        long held = source.held() + cause.transfer().amount();
+        return new TransferReserved(cause, Touched.of(state, source, source.posted(), held));
+    }
+
     @Override
     public void write(Sink sink) {
         cause.write(sink);
@@ -35,7 +48,10 @@ public record TransferReserved(TransferAcross cause, Touched from) implements Tr
         Transfer transfer = cause.transfer();
         state.touch(from, moment.sequence());
         state.reversals().give(transfer);
-        Sagas.of(state).begin(transfer, cause.partition(), moment);
+        Sink bytes = new Sink(USUAL_BYTES);
+        transfer.write(bytes);
+        Sagas.of(state)
+                .begin(transfer.from().name(), transfer.id().value(), bytes.toBytes(), cause.partition(), moment);
         state.channels()
                 .send(
                         moment,
