@@ -10,6 +10,7 @@ import io.windlass.kernel.field.Result;
 import io.windlass.kernel.rule.CommandId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * One component of a record as clients see it.
@@ -43,7 +44,11 @@ record ClientProperty(
                 isRequired() ? Field.Presence.REQUIRED : Field.Presence.OPTIONAL,
                 new PropertyType(this, place != Field.Place.BODY && !form.isText()),
                 form.example(),
-                about.code());
+                missingCode());
+    }
+
+    private String missingCode() {
+        return about.missingCode().isEmpty() ? about.code() : about.missingCode();
     }
 
     /** Its declaration in an answer. */
@@ -66,14 +71,16 @@ record ClientProperty(
         if (raw != null) {
             return new PropertyType(this, false).read(path, raw);
         }
-        return otherwise.map(Read::good).orElseGet(() -> Read.bad(about.code(), path, path + " is required"));
+        return otherwise.map(Read::good).orElseGet(() -> Read.bad(missingCode(), path, path + " is required"));
     }
 
     /** The JSON Schema of its value, with its description. */
     Document schema() {
         return out -> {
             form.type().schema().write(out);
-            out.text("description", about.value());
+            if (!about.value().isEmpty()) {
+                out.text("description", about.value());
+            }
             if (form.isText()) {
                 out.texts("examples", List.of(form.example()));
             }
@@ -99,11 +106,20 @@ record ClientProperty(
     private record PropertyType(ClientProperty property, boolean isPlain) implements FieldType<Object> {
         @Override
         public Read<Object> read(String name, Object raw) {
+            return read(name, raw, property.form.type()::read);
+        }
+
+        @Override
+        public Read<Object> sought(String name, Object raw) {
+            return property.about.sought() ? read(name, raw, property.form.type()::sought) : read(name, raw);
+        }
+
+        private Read<Object> read(String name, Object raw, BiFunction<String, Object, Read<Object>> reader) {
             if (property.isOptional && raw == NULL) {
                 return Read.good(Optional.empty());
             }
             Object value = isPlain ? PlainText.raw(raw) : raw;
-            Read<Object> read = property.form.type().read(name, value);
+            Read<Object> read = reader.apply(name, value);
             return property.isOptional ? read.then(one -> Read.good(Optional.of(one))) : read;
         }
 

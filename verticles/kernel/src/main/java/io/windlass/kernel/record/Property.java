@@ -14,8 +14,8 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.ANNOTATION_TYPE})
 public @interface Property {
-    /** The description for people: a phrase or a sentence. */
-    String value();
+    /** The description for people: a phrase or a sentence. If empty, the glossary of the feature has it. */
+    String value() default "";
 
     /** The name for clients, if it is not that of the component. */
     String name() default "";
@@ -50,6 +50,12 @@ public @interface Property {
 
     /** The error code of a value that is not valid. */
     String code() default FieldType.INVALID_FIELD;
+
+    /** The error code of a required value that is missing, if it is not {@link #code}. */
+    String missingCode() default "";
+
+    /** Whether a read answers an impossible name as not found, see {@link FieldType#sought}. */
+    boolean sought() default false;
 
     /** Whether answers leave an empty {@code Optional} out, instead of writing {@code null}. */
     boolean omitted() default false;

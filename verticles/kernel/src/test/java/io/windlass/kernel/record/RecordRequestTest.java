@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Endpoint.Method;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
@@ -140,5 +141,22 @@ class RecordRequestTest {
         raw.put("began_at", "2026-08-01T14:00:00.000000005+02:00");
         raw.putAll(others);
         return raw;
+    }
+
+    record Sought(
+            @Property(example = "ann", code = "invalid-id", missingCode = "missing-id", sought = true)
+            String id,
+
+            @Property(example = "ann") String other) {}
+
+    @Test
+    void aPropertyMayBeSoughtAndHaveACodeForItsAbsence() {
+        List<Field<?>> fields = RecordRequest.of(Sought.class, Endpoint.Method.GET, "/v1/guests")
+                .fields();
+
+        assertEquals("missing-id", fields.get(0).missing().orElseThrow().code());
+        assertEquals("invalid-id", ((Read.Bad<?>) fields.get(0).read("")).why().code());
+        assertEquals(Read.good(""), fields.get(0).sought(""));
+        assertEquals(fields.get(1).read(""), fields.get(1).sought(""));
     }
 }
