@@ -4,6 +4,11 @@ import java.util.Map;
 
 /** The answer to a client, independent of any protocol. Immutable, so it may cross threads. */
 public sealed interface Answer permits Answer.Accepted, Rejected, Malformed, Unavailable {
+    /** A success without members. */
+    static Answer done() {
+        return done(out -> {});
+    }
+
     /**
      * A successful answer to a command or question.
      *

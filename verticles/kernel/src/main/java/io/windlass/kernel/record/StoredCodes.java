@@ -1,6 +1,11 @@
 package io.windlass.kernel.record;
 
 import io.windlass.base.check.Invariant;
+import io.windlass.kernel.record.StoredCode.Code;
+import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the constants of an enum by their stored codes. An unknown code is an error.
@@ -9,6 +14,17 @@ import io.windlass.base.check.Invariant;
  */
 public final class StoredCodes<E extends Enum<E> & StoredCode> {
     private static final int COUNT_MAX = 256;
+
+    private static final ClassValue<Map<String, Integer>> DECLARED = new ClassValue<>() {
+        @Override
+        protected Map<String, Integer> computeValue(Class<?> type) {
+            return Stream.of(type.getFields())
+                    .filter(field -> field.isAnnotationPresent(Code.class))
+                    .collect(Collectors.toMap(
+                            Field::getName,
+                            field -> field.getAnnotation(Code.class).value()));
+        }
+    };
 
     private final Class<E> type;
     private final Object[] constants = new Object[COUNT_MAX];
@@ -36,5 +52,10 @@ public final class StoredCodes<E extends Enum<E> & StoredCode> {
             throw new Invariant(type.getSimpleName() + " has no constant with the code " + code);
         }
         return type.cast(constant);
+    }
+
+    /** The {@link Code} of a constant; -1 if it has none, which {@link #of} refuses. */
+    static int declared(Enum<?> constant) {
+        return DECLARED.get(constant.getDeclaringClass()).getOrDefault(constant.name(), -1);
     }
 }

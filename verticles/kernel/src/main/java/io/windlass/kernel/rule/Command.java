@@ -17,7 +17,7 @@ public interface Command<S> {
      * refused first when a partition runs low on memory.
      */
     default boolean isOpening() {
-        return false;
+        return this instanceof AddsRows;
     }
 
     /**
@@ -27,7 +27,7 @@ public interface Command<S> {
      * must not be able to grow the tables without bound by repeating one.
      */
     default boolean isFreeing() {
-        return false;
+        return this instanceof FreesSpace;
     }
 
     /** The tenant whose share of the memory has the rows that the command adds, if it names one. */

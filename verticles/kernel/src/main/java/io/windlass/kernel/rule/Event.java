@@ -21,7 +21,9 @@ public interface Event<S> {
     void evolve(S state, Moment moment);
 
     /** The answer to the sender of the command, from the event and rows that never change. */
-    Answer answer(S state, Moment moment);
+    default Answer answer(S state, Moment moment) {
+        return Answer.done();
+    }
 
     /**
      * Completes {@code answer} with values from the committed rows at reply time, such as a rank.

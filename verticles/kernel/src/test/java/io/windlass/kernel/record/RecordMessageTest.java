@@ -33,29 +33,17 @@ class RecordMessageTest {
             "new");
 
     enum Size implements StoredCode {
-        SMALL(3),
-        LARGE(7);
-
-        private final int code;
-
-        Size(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        SMALL,
+        @Code(7)
+        LARGE
     }
 
     enum Shared implements StoredCode {
+        @Code(1)
         ONE,
-        OTHER;
-
-        @Override
-        public int code() {
-            return 1;
-        }
+        @Code(1)
+        OTHER
     }
 
     record Pair(String left, int right) {}
