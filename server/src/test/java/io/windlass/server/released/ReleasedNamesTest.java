@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.format.FormatFeature;
+import io.windlass.kernel.record.RowLayouts;
 import io.windlass.kernel.rule.MessageType;
 import io.windlass.kernel.table.CutPart;
 import io.windlass.kernel.table.Tables;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReleasedNamesTest {
     private static final int RELEASED_FORMAT = 3;
+    private static final Path ROWS = Path.of("src/test/resources/released/format-" + RELEASED_FORMAT + "-rows.txt");
     private static final String FORMAT = " format ";
     private static final List<Feature<?>> FEATURES = Stream.concat(
                     Features.all().stream(), Stream.<Feature<?>>of(FormatFeature.ONLY, ExportFeature.ONLY))
@@ -47,6 +49,9 @@ class ReleasedNamesTest {
     static void writeTheFileOfANewRelease() throws IOException {
         if (Boolean.getBoolean("windlass.update") && !Files.exists(file(RELEASED_FORMAT))) {
             Files.write(file(RELEASED_FORMAT), lines());
+        }
+        if (Boolean.getBoolean("windlass.update") && !Files.exists(ROWS)) {
+            Files.write(ROWS, layouts());
         }
     }
 
@@ -74,6 +79,32 @@ class ReleasedNamesTest {
                         .flatMap(ReleasedNamesTest::tables)
                         .filter(released::contains)
                         .toList());
+    }
+
+    @Test
+    void releasedRowsOnlyGainComponentsOfANewFormat() throws IOException {
+        List<String> current = layouts();
+        assertEquals(
+                List.of(),
+                Files.readAllLines(ROWS).stream()
+                        .filter(line -> !current.contains(line))
+                        .toList(),
+                "these rows are released: only append to them, with @Since(" + FormatFeature.NEWEST + ")");
+    }
+
+    @Test
+    void noRowHasAComponentOfAFutureFormat() {
+        FEATURES.stream()
+                .flatMap(feature -> feature.tables().stream())
+                .forEach(table -> assertEquals(table.words(), table.wordsIn(FormatFeature.NEWEST), table.name()));
+    }
+
+    private static List<String> layouts() {
+        return FEATURES.stream()
+                .flatMap(feature -> feature.tables().stream())
+                .flatMap(table -> RowLayouts.lines(table, RELEASED_FORMAT))
+                .distinct()
+                .toList();
     }
 
     /** A node that is sent an event which it does not know stops that partition. */
@@ -160,7 +191,7 @@ class ReleasedNamesTest {
     private static Stream<String> tables(Feature<?> feature) {
         return feature.tables().stream()
                 .map(table -> "%s table %s key %d words %d"
-                        .formatted(feature.name(), table.name(), table.keyWords(), table.words()));
+                        .formatted(feature.name(), table.name(), table.keyWords(), table.wordsIn(RELEASED_FORMAT)));
     }
 
     private static String withoutFormat(String line) {

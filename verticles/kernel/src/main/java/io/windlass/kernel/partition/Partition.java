@@ -327,7 +327,7 @@ public final class Partition implements Consensus.Listener {
             inFlight.promise(builder.takePromises());
             return;
         }
-        tables.seal();
+        tables.seal(writableFormat());
         decided = builder.last();
         DecidedFrame frame = builder.end(term, world.clock().monotonicNanos());
         inFlight.add(frame);

@@ -6,24 +6,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows that leave memory together: name | generation u32 | (member u8 | row)s.
+ * The rows that leave memory together: name | generation u32 | (member u8 | row)s. A row that uses a component with
+ * {@link Since} has the highest bit of its member set, and its format u8 behind that.
  *
  * @param generation the number of times that it was archived before
  * @param parts the main row first
  */
 record Bundle(BundleName name, int generation, List<Part<?, ?>> parts) {
+    private static final int GROWN = 0x80;
+
     /**
      * A row with its table.
      *
      * @param member the number of the table within its {@link BundleKind}
      */
     record Part<K, R>(int member, Records<K, R> records, R row) {
-        private static <K, R> Part<K, R> read(int member, Records<K, R> records, Source source) {
-            return new Part<>(member, records, records.table().decode(source));
+        private static <K, R> Part<K, R> read(int member, Records<K, R> records, Source source, int format) {
+            return new Part<>(member, records, records.table().decode(source, format));
         }
 
         private void write(Sink sink) {
-            records.table().encode(row, sink.u8(member));
+            int format = records.table().formatOf(row);
+            if (format == 1) {
+                sink.u8(member);
+            } else {
+                sink.u8(member | GROWN).u8(format);
+            }
+            records.table().encode(row, format, sink);
         }
 
         void put() {
@@ -45,8 +54,10 @@ record Bundle(BundleName name, int generation, List<Part<?, ?>> parts) {
         int generation = source.u32();
         List<Part<?, ?>> parts = new ArrayList<>();
         while (source.remaining() > 0) {
-            int member = source.u8();
-            parts.add(Part.read(member, kinds.get(name.kind()).records(member), source));
+            int head = source.u8();
+            int member = head & ~GROWN;
+            int format = head == member ? 1 : source.u8();
+            parts.add(Part.read(member, kinds.get(name.kind()).records(member), source, format));
         }
         return new Bundle(name, generation, parts);
     }

@@ -11,13 +11,18 @@ import java.util.Optional;
  * @param declared the Java declaration
  * @param where the qualified name, for error messages
  * @param kind the codec
- * @param since the first version of a message that has it
+ * @param since the first version of a message, or format of a row, that has it
  * @param accessor the getter: {@code (Object) Object}
  */
 record Component(RecordComponent declared, String where, Kind kind, int since, MethodHandle accessor) {
     /** Reads this component of {@code holder}. */
     Object of(Object holder) {
         return Handles.call(accessor, holder);
+    }
+
+    /** Whether {@code holder} has the value that older records read as. */
+    boolean isDefaultIn(Object holder) {
+        return kind.nothing().equals(of(holder));
     }
 
     boolean has(Class<? extends Annotation> annotation) {

@@ -14,6 +14,11 @@ interface Kind {
     /** The value of a component that an older message lacks. */
     Object nothing();
 
+    /** The highest {@link Since} inside a value, or 1. */
+    default int newest() {
+        return 1;
+    }
+
     /** Skips a value in a row; all values of a kind have the same width. */
     void skip(RowPlace row);
 

@@ -8,7 +8,9 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
@@ -70,11 +72,11 @@ final class Kinds {
     private static Kind coded(Class<?> type, String where) {
         Invariant.hold(StoredCode.class.isAssignableFrom(type), where + " is an enum without StoredCode");
         StoredCodes<?> codes = StoredCodes.of((Class) type);
-        return new Fixed<>(
-                BYTE,
-                type.getEnumConstants()[0],
-                constant -> ((StoredCode) constant).code(),
-                code -> codes.get((int) code));
+        Map<Object, Integer> byConstant = new EnumMap(type);
+        for (Object constant : type.getEnumConstants()) {
+            byConstant.put(constant, ((StoredCode) constant).code());
+        }
+        return new Fixed<>(BYTE, type.getEnumConstants()[0], byConstant::get, code -> codes.get((int) code));
     }
 
     /** A value of a fixed number of bits: 8, 16, 32 or 64. */
@@ -159,6 +161,11 @@ final class Kinds {
     /** A value that may be missing: 0 u8, or 1 u8 | value. */
     private record Possible(Kind item) implements Kind {
         @Override
+        public int newest() {
+            return item.newest();
+        }
+
+        @Override
         public void write(Object value, Sink sink) {
             Optional<?> possible = (Optional<?>) value;
             sink.u8(possible.isPresent() ? 1 : 0);
@@ -204,6 +211,11 @@ final class Kinds {
 
     /** A list: count u32 | items. A row keeps these bytes as one text. */
     private record Several(Kind item) implements Kind {
+        @Override
+        public int newest() {
+            return item.newest();
+        }
+
         @Override
         public void write(Object value, Sink sink) {
             List<?> items = (List<?>) value;

@@ -63,6 +63,7 @@ public final class MessageTypes {
     private static <M> void add(Class<?> type, List<MessageType<M>> types) {
         Message message = message(type);
         Kind kind = Kinds.of(type, type.getSimpleName());
+        Invariant.hold(kind.newest() <= message.version(), type.getSimpleName() + " holds a @Since beyond its version");
         for (int version = 1; version <= message.version(); version++) {
             int written = version;
             types.add(new MessageType<>(message.value(), written, message.format(), type.getSimpleName(), source ->

@@ -70,6 +70,14 @@ record RecordKind(Class<?> type, List<Component> components) implements Kind {
     }
 
     @Override
+    public int newest() {
+        return components.stream()
+                .mapToInt(one -> Math.max(one.since(), one.kind().newest()))
+                .max()
+                .orElse(1);
+    }
+
+    @Override
     public void skip(RowPlace row) {
         components.forEach(component -> component.kind().skip(row));
     }

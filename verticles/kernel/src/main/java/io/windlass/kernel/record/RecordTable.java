@@ -11,7 +11,6 @@ import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -19,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * A table whose rows are records, and whose layout is that of their components.
@@ -29,7 +29,7 @@ import java.util.function.ToIntFunction;
  * </pre>
  *
  * <p>A value takes 8 bits (flags, enums), 32 ({@code int}, dates) or 64, and never spans words.
- * Texts and lists are kept in the byte store.
+ * Texts and lists are kept in the byte store. The components that a format adds with {@link Since} begin a new word.
  *
  * @param <K> the key, the first component of a row
  * @param <R> the row
@@ -44,6 +44,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     private final int keyWords;
     private final boolean isHashed;
     private final int words;
+    private final int[] wordsByFormat;
     private final boolean hasText;
 
     /**
@@ -59,8 +60,10 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         key.skip(keyEnd);
         this.isHashed = keyEnd.hasText() || keyEnd.count() > KEY_WORDS_MAX;
         this.keyWords = isHashed ? HASH_WORDS : keyEnd.count();
-        RowPlace end = new RowPlace();
-        skip(end);
+        this.wordsByFormat = IntStream.rangeClosed(0, row.newest())
+                .map(format -> skip(new RowPlace(), format).count())
+                .toArray();
+        RowPlace end = skip(new RowPlace(), Integer.MAX_VALUE);
         this.words = end.count();
         this.hasText = end.hasText();
         this.tenants = Tenants.exist(row.type())
@@ -68,11 +71,46 @@ public final class RecordTable<K, R> implements RowType<long[]> {
                 : Optional.empty();
     }
 
-    private void skip(RowPlace place) {
+    private RowPlace skip(RowPlace place, int format) {
         skipHash(place);
-        key.skip(place);
-        place.align();
-        row.components().stream().skip(1).forEach(one -> one.kind().skip(place));
+        for (int i = 0; i < row.components().size() && since(i) <= format; i++) {
+            begin(i, place).kind().skip(place);
+        }
+        return place;
+    }
+
+    /**
+     * The component at {@code index}, with {@code place} moved to a new word if it is the first behind a key or format.
+     */
+    private Component begin(int index, RowPlace place) {
+        if (index <= 1 || since(index) > since(index - 1)) {
+            place.align();
+        }
+        return row.components().get(index);
+    }
+
+    private int since(int index) {
+        return row.components().get(index).since();
+    }
+
+    /** Fails unless an older row, followed by words that are 0, is a row of this kind with its defaults. */
+    private static void checkGrowth(RecordKind row) {
+        int format = 1;
+        for (Component component : row.components()) {
+            Kind kind = component.kind();
+            Invariant.hold(kind.newest() == 1, component.where() + " has a @Since inside: append to the row itself");
+            Invariant.hold(component.since() >= format, component.where() + " follows a component of a later format");
+            format = component.since();
+            Invariant.hold(
+                    format == 1 || isZeroByDefault(kind),
+                    component.where() + " has no value for older rows: make it Optional");
+        }
+    }
+
+    private static boolean isZeroByDefault(Kind kind) {
+        Sink sink = new Sink(64);
+        kind.write(kind.nothing(), sink);
+        return Arrays.equals(sink.toBytes(), new byte[sink.length()]);
     }
 
     private void skipHash(RowPlace place) {
@@ -95,6 +133,7 @@ public final class RecordTable<K, R> implements RowType<long[]> {
         Invariant.hold(
                 first.equals(Kinds.of(key, name)), "the first component of " + row.getSimpleName() + " is not its key");
         Bounds.check(kind);
+        checkGrowth(kind);
         return new RecordTable<>(name, kind, first);
     }
 
@@ -157,6 +196,11 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     }
 
     @Override
+    public int wordsIn(int format) {
+        return wordsByFormat[Math.min(format, wordsByFormat.length - 1)];
+    }
+
+    @Override
     public void write(long[] from, long[] target, int at) {
         System.arraycopy(from, 0, target, at, words);
     }
@@ -164,6 +208,10 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     @Override
     public long[] read(long[] source, int at) {
         return Arrays.copyOfRange(source, at, at + words);
+    }
+
+    RecordKind kind() {
+        return row;
     }
 
     boolean hasText() {
@@ -195,28 +243,40 @@ public final class RecordTable<K, R> implements RowType<long[]> {
             writer.bits(found.first(), Long.SIZE);
             writer.bits(found.second(), Long.SIZE);
         }
-        key.put(keyOf(record), writer);
-        writer.align();
-        for (Component component : row.components().subList(1, row.components().size())) {
+        for (int i = 0; i < row.components().size(); i++) {
+            Component component = begin(i, writer);
             component.kind().put(component.of(record), writer);
         }
         return target;
     }
 
-    /** Writes a row as messages have it. */
-    void encode(R record, Sink sink) {
-        row.write(record, sink);
+    /** The oldest format that holds all values of a row. */
+    int formatOf(R record) {
+        int last = row.components().size() - 1;
+        while (since(last) > 1 && row.components().get(last).isDefaultIn(record)) {
+            last--;
+        }
+        return since(last);
+    }
+
+    /** Writes the components that {@code format} has, as messages do. */
+    void encode(R record, int format, Sink sink) {
+        for (Component component : row.components()) {
+            if (component.since() <= format) {
+                component.kind().write(component.of(record), sink);
+            }
+        }
     }
 
     /** Reads what {@link #encode} wrote. */
     @SuppressWarnings("unchecked")
-    R decode(Source source) {
-        return (R) row.read(source, Integer.MAX_VALUE);
+    R decode(Source source, int format) {
+        return (R) row.read(source, format);
     }
 
     /** Removes the texts of a row from the byte store. */
     void removeTexts(long[] from, ByteStore store) {
-        skip(new RowWriter(new long[words], Optional.of(from), store));
+        skip(new RowWriter(new long[words], Optional.of(from), store), Integer.MAX_VALUE);
     }
 
     /** Decodes the words of a row. */
@@ -224,12 +284,9 @@ public final class RecordTable<K, R> implements RowType<long[]> {
     R record(long[] from, LongFunction<byte[]> store) {
         RowReader reader = new RowReader(from, store);
         skipHash(reader);
-        List<Component> components = row.components();
-        Object[] values = new Object[components.size()];
-        values[0] = key.take(reader);
-        reader.align();
-        for (int i = 1; i < values.length; i++) {
-            values[i] = components.get(i).kind().take(reader);
+        Object[] values = new Object[row.components().size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = begin(i, reader).kind().take(reader);
         }
         return (R) Handles.make(row.type(), values);
     }

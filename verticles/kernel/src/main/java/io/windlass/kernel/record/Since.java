@@ -6,12 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the message version that added a component. In older versions it reads as 0, {@code false}
- * or empty.
+ * Marks a component that was appended to a released message or row. In older ones it reads as 0, {@code false} or
+ * empty.
+ *
+ * <p>A row whose added components have these values keeps its old bytes and digest, so older nodes can run beside this
+ * build. Released events must therefore never be the first to set one.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Since {
-    /** The version, from 2. */
+    /** The version of the message, or for a row the format, that added the component; from 2. */
     int value();
 }

@@ -57,6 +57,15 @@ final class Chunks {
         return (int) row & (NUMBERS - 1);
     }
 
+    /** The length of a row of {@code words} words without its trailing zeros, but at least {@code min}. */
+    static int usedWords(long[] chunk, int at, int min, int words) {
+        int used = words;
+        while (used > min && chunk[at + used - 1] == 0) {
+            used--;
+        }
+        return used;
+    }
+
     long[] chunk(int number) {
         return chunks[(number >>> SHIFT) & (chunks.length - 1)];
     }

@@ -5,6 +5,7 @@ import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** The committed rows of one table with the sum of their hashes, see {@link RowDigest}. */
 final class CommittedTable<R> implements Rows<R> {
@@ -320,6 +321,12 @@ final class CommittedTable<R> implements Rows<R> {
                 reader.accept(type.read(chunks.chunk(row), chunks.offset(row)));
             }
         }
+    }
+
+    /** Whether a row has a word other than 0 behind its first {@code known}. */
+    boolean usesMoreThan(int known) {
+        return IntStream.range(0, chunks.next())
+                .anyMatch(row -> Chunks.usedWords(chunks.chunk(row), chunks.offset(row), known, words) > known);
     }
 
     long digest() {

@@ -13,12 +13,19 @@ import java.util.function.Consumer;
  * may read it while the loop continues, because chunks are copied on write.
  */
 public final class Cut {
+    private final List<RowType<?>> types;
     private final Map<String, FrozenTable> tables;
     private final List<SealedFileInfo> holdings;
     private final FrozenBytes bytes;
     private final long digest;
 
-    Cut(Map<String, FrozenTable> tables, List<SealedFileInfo> holdings, FrozenBytes bytes, long digest) {
+    Cut(
+            List<RowType<?>> types,
+            Map<String, FrozenTable> tables,
+            List<SealedFileInfo> holdings,
+            FrozenBytes bytes,
+            long digest) {
+        this.types = types;
         this.tables = tables;
         this.holdings = holdings;
         this.bytes = bytes;
@@ -48,7 +55,7 @@ public final class Cut {
     /** All tables, piece by piece, in the order that {@link Tables#load} takes them. */
     public List<CutPart> parts() {
         List<CutPart> parts = new ArrayList<>();
-        tables.values().forEach(table -> table.addTo(parts));
+        types.forEach(type -> tables.get(type.name()).addTo(parts, type.wordsIn(1)));
         bytes.addTo(parts);
         return parts;
     }

@@ -196,6 +196,22 @@ final class DecidedTable<R> implements Rows<R> {
         committed.forEach(reader);
     }
 
+    /** See {@link Table#requireFormat}. Committed rows count, since a new leader may learn the format late. */
+    void requireFormat(int format) {
+        int known = type.wordsIn(format);
+        if (known == type.words()) {
+            return;
+        }
+        PendingFrame open = pending.open();
+        int used = known;
+        for (int row = 0; row < open.count(); row++) {
+            used = Chunks.usedWords(open.words(), open.offset(row), used, type.words());
+        }
+        if (used > known && !committed.usesMoreThan(known)) {
+            throw new Invariant("an event sets a field of " + type.name() + " that format " + format + " lacks");
+        }
+    }
+
     /** Ends the open frame: what was put since the last seal belongs to it. */
     void seal() {
         pending.seal();

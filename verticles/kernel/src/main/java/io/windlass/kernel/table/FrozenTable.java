@@ -57,35 +57,41 @@ final class FrozenTable {
         }
     }
 
-    /** Adds the parts this table is saved in. */
-    void addTo(List<CutPart> parts) {
-        int whole = CutPart.PIECE_BYTES / (words * Long.BYTES) & ~Chunks.MASK;
+    /**
+     * Adds the parts this table is saved in. They leave out added words that no row uses, so older builds load them.
+     */
+    void addTo(List<CutPart> parts, int firstWords) {
+        int used = firstWords;
+        for (int row = 0; row < count && used < words; row++) {
+            used = Chunks.usedWords(chunk(row), offset(row), used, words);
+        }
+        int whole = CutPart.PIECE_BYTES / (used * Long.BYTES) & ~Chunks.MASK;
         int piece = Math.max(Chunks.ROWS, whole);
         for (int from = 0; from < count; from += piece * CutPart.PIECES) {
             int rows = Math.min(piece * CutPart.PIECES, count - from);
-            parts.add(new CutPart(name, words, rows, pieces(from, rows, piece)));
+            parts.add(new CutPart(name, used, rows, pieces(from, rows, piece, used)));
         }
     }
 
-    private List<Supplier<byte[]>> pieces(int from, int rows, int piece) {
+    private List<Supplier<byte[]>> pieces(int from, int rows, int piece, int used) {
         List<Supplier<byte[]>> pieces = new ArrayList<>();
         for (int at = 0; at < rows; at += piece) {
             int first = from + at;
             int some = Math.min(piece, rows - at);
-            pieces.add(() -> content(first, some));
+            pieces.add(() -> content(first, some, used));
         }
         return pieces;
     }
 
-    private byte[] content(int from, int rows) {
-        ByteBuffer content = ByteBuffer.allocate(rows * words * Long.BYTES);
+    private byte[] content(int from, int rows, int used) {
+        ByteBuffer content = ByteBuffer.allocate(rows * used * Long.BYTES);
         LongBuffer target = content.order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
         int row = from;
         while (target.hasRemaining()) {
-            int inChunk = Chunks.ROWS - ((skipped + row) & Chunks.MASK);
-            int part = Math.min(inChunk * words, target.remaining());
+            int adjacent = used < words ? 1 : Chunks.ROWS - ((skipped + row) & Chunks.MASK);
+            int part = Math.min(adjacent * used, target.remaining());
             target.put(chunk(row), offset(row), part);
-            row += inChunk;
+            row += adjacent;
         }
         return content.array();
     }

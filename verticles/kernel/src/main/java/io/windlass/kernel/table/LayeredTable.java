@@ -30,6 +30,11 @@ final class LayeredTable<R> implements Table<R> {
     }
 
     @Override
+    public void requireFormat(int format) {
+        decided.requireFormat(format);
+    }
+
+    @Override
     public void seal() {
         decided.seal();
     }

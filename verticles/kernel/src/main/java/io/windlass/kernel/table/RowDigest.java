@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
  * <p>A row's hash is a weighted sum of its words, multiplied by a weight derived from its key. An
  * update therefore only processes the changed words; changing one word always changes the hash,
  * since all weights are odd; and opposite changes to different words or rows do not cancel out.
+ * A word that is 0 adds nothing, so a row keeps its hash when its table gains words.
  */
 final class RowDigest {
     private final int words;

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
  * The type of a table: its name and the layout of its rows.
  *
  * <p>The first {@link #keyWords()} words of a row are its key. The layout is part of the snapshot
- * and digest format: it changes only with the state format.
+ * and digest format: once released, it may only gain words at its end, see {@link #wordsIn}.
  *
  * @param <R> an immutable row
  */
@@ -78,6 +78,14 @@ public interface RowType<R> {
 
     /** The number of words of a row, the key included. */
     int words();
+
+    /**
+     * The number of words that a row has in a {@link io.windlass.kernel.format format}. Words of later formats are 0 in
+     * older rows. While they are, snapshots and digests are those of the older layout. Append-only tables cannot grow.
+     */
+    default int wordsIn(int format) {
+        return words();
+    }
 
     /** Writes a row as {@link #words()} words from index {@code at}. */
     void write(R row, long[] words, int at);

@@ -25,6 +25,9 @@ interface Table<R> {
     /** The committed rows; written by followers and replay. */
     Rows<R> committed();
 
+    /** Fails if the open frame is the first to use words that {@code format} lacks. */
+    default void requireFormat(int format) {}
+
     /** Ends the open frame, which has rows of this table. */
     void seal();
 

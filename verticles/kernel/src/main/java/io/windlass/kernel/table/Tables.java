@@ -3,6 +3,7 @@ package io.windlass.kernel.table;
 import io.windlass.base.check.Invariant;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.LongBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -116,7 +117,15 @@ public final class Tables {
 
     /** Ends the open frame of the pending layer. */
     public void seal() {
-        each(inOpenFrame, table -> all.get(table).seal());
+        seal(Integer.MAX_VALUE);
+    }
+
+    /** The same for replicas that read no more than {@code format}: fails for rows that they could not hold. */
+    public void seal(int format) {
+        each(inOpenFrame, table -> {
+            all.get(table).requireFormat(format);
+            all.get(table).seal();
+        });
         inSealedFrames.add((BitSet) inOpenFrame.clone());
         inOpenFrame.clear();
         decidedBytes.seal();
@@ -161,7 +170,7 @@ public final class Tables {
     public Cut cut() {
         Map<String, FrozenTable> frozen = new TreeMap<>();
         tables.forEach((name, table) -> frozen.put(name, table.freeze()));
-        return new Cut(frozen, ageing.holdings(), committedBytes.freeze(), digest());
+        return new Cut(types(), frozen, ageing.holdings(), committedBytes.freeze(), digest());
     }
 
     /** Reserves capacity for a total of {@code rows} rows in a table, before they are loaded. */
@@ -181,8 +190,19 @@ public final class Tables {
             return;
         }
         Table<?> target = saved(table);
-        Invariant.hold(target.type().words() == words, "saved rows are of another width");
-        target.load(ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer());
+        RowType<?> type = target.type();
+        Invariant.hold(type.wordsIn(1) <= words && words <= type.words(), "saved rows are of another width");
+        LongBuffer rows =
+                ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer();
+        target.load(words == type.words() ? rows : widened(rows, words, type.words()));
+    }
+
+    private static LongBuffer widened(LongBuffer rows, int savedWords, int words) {
+        long[] wide = new long[rows.remaining() / savedWords * words];
+        for (int at = 0; at < wide.length; at += words) {
+            rows.get(wide, at, savedWords);
+        }
+        return LongBuffer.wrap(wide);
     }
 
     /** Removes all committed rows. There must be no pending rows. */
@@ -240,6 +260,9 @@ public final class Tables {
     }
 
     private void add(RowType<?> type) {
+        Invariant.hold(
+                !type.isAppendOnly() || type.wordsIn(1) == type.words(),
+                type.name() + " is append-only and cannot grow");
         Table<?> table = Table.of(type, new ChangeFlags(inOpenFrame, unsettled, all.size()));
         evictable.set(all.size(), type.isAgeing());
         all.add(table);
