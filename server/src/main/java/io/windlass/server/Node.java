@@ -182,8 +182,7 @@ final class Node {
     }
 
     private NodeMetrics metrics(OutboundWiring out) {
-        return new NodeMetrics(
-                config, vertx, registry, out, disk.root(), this::link, others(), partitions, this::hasDiskRoom);
+        return new NodeMetrics(config, vertx, registry, out, disk.root(), peers, partitions, this::hasDiskRoom);
     }
 
     /** Also called while the node is wired, before it has partitions. */

@@ -16,7 +16,6 @@ import io.windlass.server.config.NodeConfig;
 import io.windlass.server.config.StoreConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -52,11 +51,8 @@ public final class NodeStorage {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        this.peers = network.map(others -> new PeerFiles(
-                others.link(PeerLink.FILES.number()),
-                () -> List.copyOf(others.data().keySet()),
-                files,
-                disk.waiting()));
+        this.peers = network.map(
+                others -> new PeerFiles(others.calls(PeerLink.FILES), others.others(), files, disk.waiting()));
         this.mover = new ArchiveMover(config, disk);
         this.schedule = new BackupSchedule(
                 store.schedule(),

@@ -3,6 +3,9 @@ package io.windlass.server.systems;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerCalls;
+import io.windlass.edge.cluster.PeerLink;
+import io.windlass.edge.cluster.PeerNetwork;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.partition.Headroom.Shortage;
@@ -21,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 
 /**
  * The node's time series store, with its own metrics and those that clients send. With metrics
@@ -42,8 +44,7 @@ public final class NodeMetrics {
      *
      * @param out connects the alerts with the log and with external services
      * @param root the data directory
-     * @param links the links to the other nodes, by link number
-     * @param others a live view of their names
+     * @param network empty on a standalone node
      * @param partitions provides the current leader
      * @param hasDiskRoom whether the disk budget admits samples; cheap, and called by any thread
      */
@@ -53,8 +54,7 @@ public final class NodeMetrics {
             PrometheusMeterRegistry registry,
             OutboundWiring out,
             Path root,
-            IntFunction<ReplicaLink> links,
-            List<String> others,
+            Optional<PeerNetwork> network,
             NodePartitions partitions,
             BooleanSupplier hasDiskRoom) {
         this.config = config;
@@ -65,8 +65,12 @@ public final class NodeMetrics {
             return;
         }
         ClusterPeers nodes = new ClusterPeers(
-                        config.peers().node(), others, links, () -> partitions.leader(GroupKind.METRICS))
-                .placedOn(() -> FileHolders.of(
+                config.peers().node(),
+                network.map(PeerNetwork::others).orElse(List.of()),
+                network.map(peers -> peers.link(PeerLink.SAMPLES.number())).orElse(ReplicaLink.NONE),
+                network.map(peers -> peers.calls(PeerLink.METRICS_API)).orElse(PeerCalls.NONE),
+                () -> partitions.leader(GroupKind.METRICS),
+                () -> FileHolders.of(
                         partitions.cluster(),
                         config.groups().of(GroupKind.METRICS).first()));
         Metrics metrics = new Metrics(

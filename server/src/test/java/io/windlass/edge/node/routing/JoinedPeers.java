@@ -3,6 +3,7 @@ package io.windlass.edge.node.routing;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.format.FormatFeature;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +51,7 @@ final class JoinedPeers {
             }
 
             @Override
-            public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+            public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
                 calls.incrementAndGet();
                 if (cut.contains(node)) {
                     onAnswer.accept(Optional.empty());

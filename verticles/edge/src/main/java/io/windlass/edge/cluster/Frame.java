@@ -30,23 +30,17 @@ public record Frame(FrameKind kind, long number, List<byte[]> parts, int payload
     private static final int NUMBER_AT = 5;
     private static final int CRC_AT = 13;
 
-    /** A frame without payload. */
-    static Frame of(FrameKind kind, long number) {
-        return new Frame(kind, number, List.of(), 0);
+    /** A frame with a payload in any number of parts. */
+    static Frame of(FrameKind kind, long number, byte[]... parts) {
+        return of(kind, number, List.of(parts));
     }
 
-    /** A frame with a payload in one part. */
-    static Frame of(FrameKind kind, long number, byte[] payload) {
-        return new Frame(kind, number, List.of(payload), payload.length);
-    }
-
-    /** A frame with a payload in several parts. */
     static Frame of(FrameKind kind, long number, List<byte[]> parts) {
-        return new Frame(
-                kind,
-                number,
-                parts,
-                parts.stream().mapToInt(part -> part.length).sum());
+        int bytes = 0;
+        for (byte[] part : parts) {
+            bytes += part.length;
+        }
+        return new Frame(kind, number, parts, bytes);
     }
 
     /** The frame size including the header. */

@@ -3,10 +3,12 @@ package io.windlass.edge.cluster;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.ports.PendingCalls;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * An outbound peer connection: sends messages and requests, and receives answers.
@@ -26,7 +28,7 @@ final class Outgoing implements PeerSocket.End {
     private final PeerSettings settings;
     private final PeerMeters meters;
     private final PeerSocket line;
-    private final PendingCalls calls;
+    private final PendingCalls<Long, byte[]> calls = new PendingCalls<>(System::nanoTime);
     private final OwnData data;
 
     /** The inbound connection whose answers have travelled here; may be null. */
@@ -55,7 +57,6 @@ final class Outgoing implements PeerSocket.End {
         this.settings = settings;
         this.meters = meters;
         this.line = new PeerSocket(socket, settings.bounds().waitingBytesMax(), this);
-        this.calls = new PendingCalls(settings.bounds());
     }
 
     void open(String to) {
@@ -79,15 +80,16 @@ final class Outgoing implements PeerSocket.End {
     }
 
     /**
-     * Sends a request. Calls {@code onAnswer} once; on overload promptly, with no answer. Any
-     * thread.
+     * Sends the frame that {@code request} makes of a new number. Calls {@code onAnswer} once; on overload promptly,
+     * with no answer. Any thread.
      */
-    void call(List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
-        boolean isFull = calls.isFull();
-        long number = calls.add(onAnswer, System.nanoTime());
+    void call(LongFunction<Frame> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
+        boolean isFull = calls.size() >= settings.bounds().callsMax();
+        long number = calls.nextNumber();
+        calls.add(number, timeout, onAnswer);
         // A call that races with a close is completed here or in closed(), never twice.
-        if (isFull || !send(Frame.of(FrameKind.REQUEST, number, request))) {
-            line.execute(() -> calls.answer(number, Optional.empty()));
+        if (isFull || !send(request.apply(number))) {
+            line.execute(() -> calls.end(number, Optional.empty()));
         }
     }
 
@@ -97,9 +99,9 @@ final class Outgoing implements PeerSocket.End {
         return line.send(answer);
     }
 
-    /** Takes an answer that has come over the peer's own connection. */
+    /** Takes an answer from either connection. */
     void answered(long number, byte[] payload) {
-        calls.answer(number, Optional.of(payload));
+        calls.end(number, Optional.of(payload));
     }
 
     /**
@@ -111,7 +113,7 @@ final class Outgoing implements PeerSocket.End {
         } else if (isGreeted) {
             byte[] own = data.cluster().getBytes(StandardCharsets.UTF_8);
             line.sendFirst(Frame.of(FrameKind.PING, nowNanos, own));
-            calls.expire(nowNanos);
+            calls.expire();
         }
     }
 
@@ -140,25 +142,25 @@ final class Outgoing implements PeerSocket.End {
             // Answers may be lost, and their callers must not wait for them.
             answering.close(why);
         }
-        calls.end();
+        calls.failAll();
         owner.lost(why);
     }
 
     private void answer(FrameKind kind, long number, byte[] payload) {
         meters.received(Frame.HEAD_BYTES + payload.length);
-        if (kind == FrameKind.PONG) {
-            long nanos = System.nanoTime() - number;
-            meters.returned(nanos);
-            // Older versions send a PONG without a timestamp.
-            if (payload.length == Long.BYTES && nanos < TIME_NANOS_MAX) {
-                owner.clockAhead(new Source(payload).u64() + nanos / 2 - ClockSkewLog.nowNanos());
-            }
-        } else if (kind == FrameKind.ANSWER) {
-            calls.answer(number, Optional.of(payload));
-        } else if (kind == FrameKind.NO_ANSWER) {
-            calls.answer(number, Optional.empty());
-        } else {
-            line.close("it sends " + kind);
+        switch (kind) {
+            case PONG -> pong(System.nanoTime() - number, new Source(payload));
+            case ANSWER -> answered(number, payload);
+            case NO_ANSWER -> calls.end(number, Optional.empty());
+            default -> line.close("it sends " + kind);
+        }
+    }
+
+    private void pong(long roundTripNanos, Source time) {
+        meters.returned(roundTripNanos);
+        // 0.1.0 sends no time. It is refused for its hello, with advice, and not as a bug here.
+        if (time.remaining() > 0 && roundTripNanos < TIME_NANOS_MAX) {
+            owner.clockAhead(time.u64() + roundTripNanos / 2 - ClockSkewLog.nowNanos());
         }
     }
 }

@@ -26,7 +26,7 @@ final class PartitionLink implements ReplicaLink {
     @Override
     public void send(String node, List<byte[]> message) {
         if (receiver.isPresent()) {
-            network.send(node, partition, message);
+            network.send(node, Frame.of(FrameKind.MESSAGE, partition, message));
         }
     }
 

@@ -63,9 +63,9 @@ final class Peer implements Outgoing.Owner {
         return meters;
     }
 
-    /** The connection, once its handshake has succeeded. Any thread. */
+    /** The connection, once its handshake has succeeded; none to a release that is too old. Any thread. */
     Optional<Outgoing> connection() {
-        return greeted;
+        return format > 0 && format < PeerHello.FORMAT_MIN ? Optional.empty() : greeted;
     }
 
     /** Connects, and reconnects after every failure. */

@@ -1,12 +1,18 @@
 package io.windlass.edge.cluster;
 
 import io.windlass.kernel.format.FormatFeature;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 
 /** Requests from node to node, each with at most one answer. Any thread. */
 public interface PeerCalls {
+    /** The timeout of a command. */
+    Duration TIMEOUT = Duration.ofSeconds(10);
+
     /** The implementation for a standalone node: no peer is reachable. */
     PeerCalls NONE = new PeerCalls() {
         @Override
@@ -15,7 +21,7 @@ public interface PeerCalls {
         }
 
         @Override
-        public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+        public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
             onAnswer.accept(Optional.empty());
         }
 
@@ -56,7 +62,24 @@ public interface PeerCalls {
      * @param onAnswer called exactly once, on any thread. The answer is empty if the connection was
      *     missing or broke, or the call timed out; the request may still have been executed
      */
-    void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer);
+    void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer);
+
+    /** Sends a request with the usual {@link #TIMEOUT}. */
+    default void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+        call(node, request, TIMEOUT, onAnswer);
+    }
+
+    /** Sends a request and waits for its answer, which is also empty after an interrupt. Not on an event loop. */
+    default Optional<byte[]> await(String node, byte[] request, Duration timeout) {
+        BlockingQueue<Optional<byte[]>> answer = new ArrayBlockingQueue<>(1);
+        call(node, List.of(request), timeout, answer::add);
+        try {
+            return answer.take();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+    }
 
     /** Sets the handler for requests from other nodes; until then they get no answer. */
     void serve(Server server);

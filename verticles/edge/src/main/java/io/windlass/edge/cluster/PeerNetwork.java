@@ -7,6 +7,7 @@ import io.windlass.edge.listener.Address;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.ports.ClockOffsets;
 import io.windlass.kernel.ports.ReplicaLink;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,11 @@ public final class PeerNetwork implements PeerCalls {
         return new PartitionLink(partition, this, arrivals);
     }
 
+    /** Returns the calls of a link that has a server of its own. */
+    public PeerCalls calls(PeerLink link) {
+        return new LinkCalls(this, link.number());
+    }
+
     /**
      * Sets the callback that gets the partition number of each message without a local receiver.
      */
@@ -93,10 +99,10 @@ public final class PeerNetwork implements PeerCalls {
     }
 
     @Override
-    public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+    public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
         Optional<Outgoing> connection = connection(node);
         if (connection.isPresent()) {
-            connection.get().call(request, onAnswer);
+            connection.get().call(number -> Frame.of(FrameKind.REQUEST, number, request), timeout, onAnswer);
         } else {
             // Asynchronous, or a callback that retries would recurse forever.
             vertx.runOnContext(nothing -> onAnswer.accept(Optional.empty()));
@@ -156,8 +162,8 @@ public final class PeerNetwork implements PeerCalls {
         return ClockSkewLog.offsets(node, peers);
     }
 
-    void send(String node, int partition, List<byte[]> message) {
-        connection(node).ifPresent(open -> open.send(Frame.of(FrameKind.MESSAGE, partition, message)));
+    void send(String node, Frame frame) {
+        connection(node).ifPresent(open -> open.send(frame));
     }
 
     /** The connection to {@code node}, once its handshake has succeeded. */

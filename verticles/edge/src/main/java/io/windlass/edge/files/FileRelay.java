@@ -81,18 +81,18 @@ public final class FileRelay {
             return;
         }
         request.body()
-                .compose(body -> forward(new Source(body.getBytes())))
+                .compose(body ->
+                        Vertx.currentContext().executeBlocking(() -> forward(new Source(body.getBytes())), false))
                 .onSuccess(answer -> request.response().end(Buffer.buffer(answer)))
                 .onFailure(silence -> request.response().setStatusCode(504).end());
     }
 
-    private Future<byte[]> forward(Source body) {
+    private byte[] forward(Source body) throws IOException {
         String node = body.text();
         if (node.isEmpty()) {
-            return Future.succeededFuture(String.join("\n", files.nodes()).getBytes(UTF_8));
+            return String.join("\n", files.nodes()).getBytes(UTF_8);
         }
         Duration patience = Duration.ofMillis(body.u32());
-        return Future.fromCompletionStage(
-                files.send(node, body.raw(body.remaining()), patience), Vertx.currentContext());
+        return files.call(node, body.raw(body.remaining()), patience);
     }
 }

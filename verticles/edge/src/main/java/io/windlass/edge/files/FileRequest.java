@@ -33,7 +33,8 @@ record FileRequest(int kind, String path, long handle, long offset, int length) 
     static final int FAILED = 2;
     static final int READ_BYTES_MAX = 1 << 20;
 
-    static FileRequest read(Source source) {
+    static FileRequest decode(byte[] bytes) {
+        Source source = new Source(bytes);
         return new FileRequest(source.u8(), source.text(), source.u64(), source.u64(), source.u32());
     }
 

@@ -1,121 +1,125 @@
 package io.windlass.edge.files;
 
 import io.windlass.base.wire.Sink;
-import io.windlass.base.wire.Source;
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.disk.FileView;
 import io.windlass.edge.store.Daemons;
+import io.windlass.kernel.ports.DiskReader;
 import io.windlass.kernel.ports.ReadableDisk;
-import io.windlass.kernel.ports.ReplicaLink;
 import java.io.IOException;
-import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 
-/**
- * Sends requests for files to the other nodes, and answers theirs on a thread of its own.
- *
- * <pre>
- *   message   0 (request) or 1 (answer) u8 | number u64 | its bytes
- * </pre>
- */
+/** Sends each {@link FileRequest} to another node, and answers those of other nodes on a thread of its own. */
 public final class PeerFiles implements FileCalls {
-    private static final int REQUEST = 0;
-    private static final int ANSWER = 1;
     private static final long IDLE_MINUTES = 30;
+    private static final int OPEN_MAX = 2_048;
 
-    private final ReplicaLink link;
-    private final Supplier<List<String>> others;
-    private final FileAnswers answers;
+    private final PeerCalls calls;
+    private final List<String> others;
+    private final FileView local;
+    private final ReadableDisk disk;
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Daemons.named("peer-files"));
-    private final Map<Long, CompletableFuture<byte[]>> waiting = new ConcurrentHashMap<>();
-    private final AtomicLong numbers = new AtomicLong(System.nanoTime());
+            new ScheduledThreadPoolExecutor(1, Daemons.named("peer-files"), new ThreadPoolExecutor.DiscardPolicy());
+
+    /** The open files by handle, the oldest first. One that was closed early is opened again. */
+    private final Map<Long, DiskReader> open = new LinkedHashMap<>();
+
     private boolean isIdle = true;
 
     /**
-     * @param others supplies the names of the other nodes
+     * @param others the names of the other nodes, a live view
      * @param disk the files of {@code local}, with those in the object store
      */
-    public PeerFiles(ReplicaLink link, Supplier<List<String>> others, FileView local, ReadableDisk disk) {
-        this.link = link;
+    public PeerFiles(PeerCalls calls, List<String> others, FileView local, ReadableDisk disk) {
+        this.calls = calls;
         this.others = others;
-        this.answers = new FileAnswers(local, disk);
+        this.local = local;
+        this.disk = disk;
     }
 
     /** Begins to answer. */
     public void start() {
-        link.open(this::received);
+        calls.serve((node, request, onAnswer) -> thread.execute(() -> onAnswer.accept(answer(request))));
         var unused = thread.scheduleWithFixedDelay(this::sweep, IDLE_MINUTES, IDLE_MINUTES, TimeUnit.MINUTES);
     }
 
     public void stop() {
-        link.close();
         thread.shutdownNow();
     }
 
     @Override
     public List<String> nodes() {
-        return others.get();
+        return others.stream().sorted().toList();
     }
 
     @Override
     public byte[] call(String node, byte[] request, Duration patience) throws IOException {
+        return calls.await(node, request, patience)
+                .orElseThrow(() -> new IOException(
+                        thread.isShutdown() ? "the node is stopping" : "node " + node + " does not answer"));
+    }
+
+    private byte[] answer(byte[] request) {
+        isIdle = false;
         try {
-            return send(node, request, patience).get();
-        } catch (ExecutionException e) {
-            throw new IOException("node " + node + " does not answer", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node is stopping");
+            Sink answer = new Sink(256).u8(FileRequest.DONE);
+            fill(FileRequest.decode(request), answer);
+            return answer.toBytes();
+        } catch (NoSuchFileException missing) {
+            return new byte[] {FileRequest.MISSING};
+        } catch (IOException | RuntimeException e) {
+            return new Sink(256).u8(FileRequest.FAILED).text(e.toString()).toBytes();
         }
     }
 
-    /** Completes with the answer, or fails if none comes in time. Any thread. */
-    CompletableFuture<byte[]> send(String node, byte[] request, Duration patience) {
-        if (!link.isReachable(node)) {
-            return CompletableFuture.failedFuture(new IOException("no connection"));
-        }
-        long number = numbers.incrementAndGet();
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        waiting.put(number, answer);
-        link.send(node, List.of(head(REQUEST, number), request));
-        return answer.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((any, failure) -> waiting.remove(number));
-    }
-
-    private void received(String node, byte[] message) {
-        Source source = new Source(message);
-        int kind = source.u8();
-        long number = source.u64();
-        if (kind == ANSWER) {
-            Optional.ofNullable(waiting.get(number))
-                    .ifPresent(answer -> answer.complete(source.raw(source.remaining())));
-        } else {
-            thread.execute(() -> {
-                isIdle = false;
-                link.send(node, List.of(head(ANSWER, number), answers.answer(source)));
-            });
+    private void fill(FileRequest request, Sink answer) throws IOException {
+        switch (request.kind()) {
+            case FileRequest.FILES -> disk.list(request.path()).forEach(answer::text);
+            case FileRequest.DIRECTORIES -> local.directories(request.path()).forEach(answer::text);
+            case FileRequest.OPEN -> answer.u64(file(request).bytes());
+            case FileRequest.READ -> {
+                byte[] piece = new byte[Math.min(request.length(), FileRequest.READ_BYTES_MAX)];
+                answer.raw(piece, 0, file(request).read(request.offset(), ByteBuffer.wrap(piece)));
+            }
+            case FileRequest.CLOSE -> close(request.handle());
+            default -> throw new IOException("this version knows no request " + request.kind());
         }
     }
 
+    private DiskReader file(FileRequest request) throws IOException {
+        if (!open.containsKey(request.handle())) {
+            if (open.size() >= OPEN_MAX) {
+                close(open.keySet().iterator().next());
+            }
+            open.put(request.handle(), disk.reader(request.path()));
+        }
+        return open.get(request.handle());
+    }
+
+    /** Closes the files that a reader has left open. */
     private void sweep() {
         if (isIdle) {
-            answers.closeAll();
+            List.copyOf(open.keySet()).forEach(this::close);
         }
         isIdle = true;
     }
 
-    private static byte[] head(int kind, long number) {
-        return new Sink(16).u8(kind).u64(number).toBytes();
+    private void close(long handle) {
+        try {
+            if (open.containsKey(handle)) {
+                open.remove(handle).close();
+            }
+        } catch (IOException e) {
+            // It was only read.
+        }
     }
 }

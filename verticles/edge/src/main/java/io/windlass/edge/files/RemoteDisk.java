@@ -12,19 +12,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
 
 /** The data directory of another node. */
 public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
     private static final Duration GREETING = Duration.ofSeconds(5);
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** A link drops messages when it is full. Every request can be repeated. */
+    /** Lets a connection that has broken come back. */
+    private static final Duration RECONNECT = Duration.ofSeconds(5);
+
+    /** A call fails when its connection is full or breaks. Every request can be repeated. */
     private static final int ATTEMPTS = 3;
 
-    /** Whether the node runs, and is of a version that answers. */
+    /** Whether the node runs. */
     public boolean answers() {
+        return tryOnce(new FileRequest(FileRequest.FILES, "", 0, 0, 0));
+    }
+
+    /** Sends a request once; false if no answer comes soon. */
+    private boolean tryOnce(FileRequest request) {
         try {
-            calls.call(node, new FileRequest(FileRequest.FILES, "", 0, 0, 0).encode(), GREETING);
+            calls.call(node, request.encode(), GREETING);
             return true;
         } catch (IOException silent) {
             return false;
@@ -80,9 +89,10 @@ public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
         try {
             return calls.call(node, request.encode(), PATIENCE);
         } catch (IOException lost) {
-            if (attempts == 1) {
+            if (attempts == 1 || Thread.currentThread().isInterrupted()) {
                 throw lost;
             }
+            LockSupport.parkNanos(RECONNECT.toNanos());
             return send(request, attempts - 1);
         }
     }
@@ -108,8 +118,9 @@ public record RemoteDisk(FileCalls calls, String node) implements ReadableDisk {
         }
 
         @Override
-        public void close() throws IOException {
-            disk.ask(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0));
+        public void close() {
+            // Not repeated: the node closes idle files itself.
+            disk.tryOnce(new FileRequest(FileRequest.CLOSE, path, handle, 0, 0));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.locations;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.kernel.ports.PendingCalls;
 import io.windlass.kernel.spi.locations.Trails;
 import java.time.Duration;
 import java.util.HashSet;
@@ -31,7 +32,7 @@ final class TrailCatchUp {
     private static final Logger LOG = LoggerFactory.getLogger(TrailCatchUp.class);
 
     /** The response timeout, after which the next peer is tried. */
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Limits retries after partial transfers, because duplicate steps use disk space. */
     private static final int ATTEMPTS_MAX = 3;
@@ -39,18 +40,25 @@ final class TrailCatchUp {
     private static final int REQUEST_BYTES = Long.BYTES + TrailPlace.BYTES;
 
     private final TrailPeers peers;
-    private final LongSupplier clock;
     private final Parts parts;
-    private boolean isActive;
-    private volatile boolean isDone;
+
+    /** The request to {@link #source}; its answer is the place of the next. */
+    private final PendingCalls<String, TrailPlace> calls;
+
+    private volatile State state = State.IDLE;
     private long sinceNanos;
-    private long requestedNanos;
     private String source = "";
     private int attempts;
     private long count;
 
     /** The peers that have sent all their steps. */
     private final Set<String> finished = new HashSet<>();
+
+    private enum State {
+        IDLE,
+        FETCHING,
+        DONE
+    }
 
     /** Reads this node's files for a peer. */
     @FunctionalInterface
@@ -66,24 +74,23 @@ final class TrailCatchUp {
      */
     TrailCatchUp(TrailPeers peers, LongSupplier clock, Parts parts) {
         this.peers = peers;
-        this.clock = clock;
+        this.calls = new PendingCalls<>(clock);
         this.parts = parts;
     }
 
     /** Starts catching up on the steps since {@code fromNanos}. */
     synchronized void begin(long fromNanos) {
-        isActive = true;
+        state = State.FETCHING;
         sinceNanos = fromNanos;
     }
 
     /** Called periodically; asks the next peer if no request is pending or it has timed out. */
     synchronized void turn() {
-        if (!isActive || clock.getAsLong() - requestedNanos < TIMEOUT_NANOS) {
+        calls.expire();
+        if (state != State.FETCHING || calls.contains(source)) {
             return;
         }
-        List<String> open = peers.sources().get().stream()
-                .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
-                .toList();
+        List<String> open = unfinished();
         if (count > 0 && attempts >= ATTEMPTS_MAX) {
             end();
         } else if (!open.isEmpty()) {
@@ -92,14 +99,19 @@ final class TrailCatchUp {
         }
     }
 
+    private List<String> unfinished() {
+        return peers.sources().get().stream()
+                .filter(name -> !finished.contains(name) && peers.link().isReachable(name))
+                .toList();
+    }
+
     /** Whether it has begun and ended. */
     boolean isDone() {
-        return isDone;
+        return state == State.DONE;
     }
 
     private void end() {
-        isActive = false;
-        isDone = true;
+        state = State.DONE;
         if (count > 0) {
             LOG.info("{} has sent {} locations that arrived while this node was down", source, count);
         }
@@ -125,22 +137,23 @@ final class TrailCatchUp {
     }
 
     private synchronized void answered(String node, Source message, BiConsumer<Id128, Trails.Location> receiver) {
-        if (!isActive || !node.equals(source)) {
-            return;
+        if (calls.contains(node)) {
+            count += message.remaining() / TrailPeers.STEP_BYTES;
+            TrailPeers.read(message, receiver);
+            calls.end(node, Optional.of(TrailPlace.read(message)));
         }
-        count += message.remaining() / TrailPeers.STEP_BYTES;
-        TrailPeers.read(message, receiver);
-        TrailPlace next = TrailPlace.read(message);
+    }
+
+    private void advance(TrailPlace next) {
         if (!next.equals(TrailPlace.END)) {
             ask(next);
             return;
         }
         // A peer that is new or was also down has no steps, so another is tried.
-        finished.add(node);
-        requestedNanos = 0;
-        boolean isAnyLeft = peers.sources().get().stream()
-                .anyMatch(name -> !finished.contains(name) && peers.link().isReachable(name));
-        if (count > 0 || (!isAnyLeft && finished.containsAll(peers.replicas().get()))) {
+        finished.add(source);
+        if (count > 0
+                || (unfinished().isEmpty()
+                        && finished.containsAll(peers.replicas().get()))) {
             end();
         } else {
             turn();
@@ -148,7 +161,7 @@ final class TrailCatchUp {
     }
 
     private void ask(TrailPlace from) {
-        requestedNanos = clock.getAsLong();
+        calls.add(source, TIMEOUT, next -> next.ifPresent(this::advance));
         Sink request = new Sink(REQUEST_BYTES).u64(sinceNanos);
         from.write(request);
         peers.link().send(source, List.of(request.toBytes()));

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Connections end well when a node is gone, silent, wrong or no node at all. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class PeerFaultTest {
-    private static final PeerHello B = new PeerHello(PeerHello.VERSION, "test", "b", "a", 1, "");
+    private static final PeerHello B = new PeerHello(PeerHello.VERSION, "test", "b", "a", 3, "");
 
     private final Cluster cluster = new Cluster("a", "b", "c");
     private final Queue<Byte> received = new ConcurrentLinkedQueue<>();
@@ -58,11 +58,11 @@ class PeerFaultTest {
     void whoIsNotMeantIsRefused() throws IOException {
         cluster.start("a");
         List<PeerHello> wrong = List.of(
-                new PeerHello(PeerHello.VERSION, "other", "b", "a", 1, ""),
-                new PeerHello(PeerHello.VERSION, "test", "b", "c", 1, ""),
-                new PeerHello(PeerHello.VERSION, "test", "d", "a", 1, ""),
-                new PeerHello(PeerHello.VERSION, "test", "a", "a", 1, ""),
-                new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", 1, ""));
+                new PeerHello(PeerHello.VERSION, "other", "b", "a", 3, ""),
+                new PeerHello(PeerHello.VERSION, "test", "b", "c", 3, ""),
+                new PeerHello(PeerHello.VERSION, "test", "d", "a", 3, ""),
+                new PeerHello(PeerHello.VERSION, "test", "a", "a", 3, ""),
+                new PeerHello(PeerHello.VERSION + 1, "test", "b", "a", 3, ""));
         for (PeerHello hello : wrong) {
             try (RawPeer peer = RawPeer.connect(cluster.port("a"))) {
                 assertEquals(FrameKind.REFUSED, peer.hello(hello).next(), hello.toString());
@@ -72,6 +72,51 @@ class PeerFaultTest {
         try (RawPeer peer = RawPeer.connect(cluster.port("a"))) {
             assertEquals(FrameKind.WELCOME, peer.hello(B).next());
         }
+    }
+
+    @Test
+    void aReleaseBeforeFormat3IsToldWhatToDoAndGetsNoMessages() throws IOException {
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        Logger logger = (Logger) LoggerFactory.getLogger(PeerVerticle.class);
+        PeerNetwork a = cluster.start("a");
+        try (ServerSocket listening = listenAs("b");
+                RawPeer accepting = new RawPeer(listening.accept());
+                RawPeer old = RawPeer.connect(cluster.port("a"))) {
+            log.start();
+            logger.addAppender(log);
+            accepting.send(Frame.of(FrameKind.WELCOME, 0));
+            Await.until(() -> a.isReachable("b"));
+
+            assertEquals(
+                    FrameKind.REFUSED,
+                    old.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 2, ""))
+                            .next());
+
+            assertFalse(a.isReachable("b"));
+            Await.until(() -> List.copyOf(log.list).toString().contains("upgrade all nodes to 0.3.0"));
+        } finally {
+            logger.detachAppender(log);
+        }
+        cluster.start("b");
+        cluster.awaitConnected("a", "b");
+    }
+
+    @Test
+    void aCallOfALinkIsAnsweredOrEndsWithItsConnection() {
+        PeerCalls files = cluster.start("a").calls(PeerLink.FILES);
+        files.serve((node, request, onAnswer) -> {});
+        cluster.start("b").calls(PeerLink.FILES).serve((node, request, onAnswer) -> {
+            if (request.length > 0) {
+                onAnswer.accept(request);
+            }
+        });
+        cluster.awaitConnected("a", "b");
+        Queue<Optional<byte[]>> answers = new ConcurrentLinkedQueue<>();
+        files.call("b", List.of(), Duration.ofDays(1), answers::add);
+
+        assertEquals(7, files.await("b", new byte[] {7}, PeerCalls.TIMEOUT).orElseThrow()[0]);
+        cluster.kill("b");
+        Await.until(() -> answers.contains(Optional.empty()));
     }
 
     @Test
@@ -174,7 +219,7 @@ class PeerFaultTest {
     @Test
     void whatANodeDoesNotTakeIsDroppedAndTheNodeIsLeft() throws IOException {
         try (ServerSocket listening = listenAs("b")) {
-            PeerBounds small = new PeerBounds(1 << 20, 4 << 20, 10, Duration.ofSeconds(10));
+            PeerBounds small = new PeerBounds(1 << 20, 4 << 20, 10);
             ReplicaLink link = cluster.start("a", settings -> Cluster.bounded(settings, small))
                     .link(1);
             link.open((node, message) -> {});
@@ -205,19 +250,19 @@ class PeerFaultTest {
         cluster.node("a").network().call("nobody", List.of(new byte[1]), answers::add);
         Await.until(() -> answers.size() == 3);
         assertTrue(answers.stream().allMatch(Optional::isEmpty));
-        assertTrue(System.nanoTime() - startNanos < PeerBounds.USUAL.answer().toNanos());
+        assertTrue(System.nanoTime() - startNanos < PeerCalls.TIMEOUT.toNanos());
     }
 
     @Test
     void anAnswerIsNotWaitedForWithoutEnd() {
-        PeerBounds hasty = new PeerBounds(1_024, 1_024, 2, Duration.ofMillis(300));
+        PeerBounds hasty = new PeerBounds(1_024, 1_024, 2);
         cluster.start("a", settings -> Cluster.bounded(settings, hasty));
         Queue<Integer> asked = new ConcurrentLinkedQueue<>();
         cluster.start("b").serve((node, request, onAnswer) -> asked.add(request.length));
         cluster.awaitConnected("a", "b");
         Queue<Optional<byte[]>> answers = new ConcurrentLinkedQueue<>();
         for (int i = 1; i <= 3; i++) {
-            cluster.node("a").network().call("b", List.of(new byte[i]), answers::add);
+            cluster.node("a").network().call("b", List.of(new byte[i]), Duration.ofMillis(300), answers::add);
         }
         Await.until(() -> answers.size() == 3);
         assertEquals(List.of(1, 2), List.copyOf(asked));

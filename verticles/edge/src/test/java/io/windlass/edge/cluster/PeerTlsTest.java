@@ -66,7 +66,7 @@ class PeerTlsTest {
         assertFalse(cluster.node("b").network().isReachable("a"));
         assertFalse(cluster.node("a").network().isReachable("b"));
         try (RawPeer plain = RawPeer.connect(cluster.port("a"))) {
-            plain.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 1, ""));
+            plain.hello(new PeerHello(PeerHello.VERSION, "test", "b", "a", 3, ""));
             plain.awaitEnd();
         }
     }

@@ -3,9 +3,9 @@ package io.windlass.kernel.raft;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
-import java.util.HashMap;
+import io.windlass.kernel.ports.PendingCalls;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -23,18 +23,19 @@ final class Fetcher {
     /** Doubles with each attempt, so that a slow link is not flooded with answers. */
     private static final long WAIT_NANOS = 250_000_000L;
 
-    private static final int ATTEMPTS = 4;
+    /** The waits of four attempts. */
+    private static final Duration TIMEOUT = Duration.ofNanos(15 * WAIT_NANOS);
 
     private final String self;
     private final PartitionPorts world;
     private final Loop loop;
-    private final Map<Long, Consumer<Optional<byte[]>>> waiting = new HashMap<>();
-    private long lastId;
+    private final PendingCalls<Long, byte[]> calls;
 
     Fetcher(String self, PartitionPorts world, Loop loop) {
         this.self = self;
         this.world = world;
         this.loop = loop;
+        this.calls = new PendingCalls<>(world.clock()::monotonicNanos);
     }
 
     /**
@@ -44,32 +45,24 @@ final class Fetcher {
      * @param onAnswer called once: with nothing if the donor lacks the data or stays silent
      */
     void fetch(String node, String member, byte[] request, Consumer<Optional<byte[]>> onAnswer) {
-        // The clock keeps ids apart from those of an earlier run, whose answers may still come.
-        lastId = Math.max(lastId + 1, world.clock().epochNanos());
-        waiting.put(lastId, onAnswer);
-        byte[] head = new Envelope(Envelope.Kind.FETCH, self, member)
-                .open(8)
-                .u64(lastId)
-                .toBytes();
-        send(node, lastId, List.of(head, request), 0);
+        long id = calls.nextNumber();
+        calls.add(id, TIMEOUT, onAnswer);
+        byte[] head =
+                new Envelope(Envelope.Kind.FETCH, self, member).open(8).u64(id).toBytes();
+        send(node, id, List.of(head, request), WAIT_NANOS);
     }
 
     /** Takes a FETCHED message. */
     void answered(Source source) {
         long id = source.u64();
-        finish(id, Optional.of(source.raw(source.remaining())).filter(data -> data.length > 0));
+        calls.end(id, Optional.of(source.raw(source.remaining())).filter(data -> data.length > 0));
     }
 
-    private void send(String node, long id, List<byte[]> message, int attempt) {
-        if (attempt == ATTEMPTS) {
-            finish(id, Optional.empty());
-        } else if (waiting.containsKey(id)) {
+    private void send(String node, long id, List<byte[]> message, long waitNanos) {
+        calls.expire();
+        if (calls.contains(id)) {
             world.link().send(node, message);
-            loop.schedule(() -> send(node, id, message, attempt + 1), WAIT_NANOS << attempt);
+            loop.schedule(() -> send(node, id, message, 2 * waitNanos), waitNanos);
         }
-    }
-
-    private void finish(long id, Optional<byte[]> data) {
-        Optional.ofNullable(waiting.remove(id)).ifPresent(onAnswer -> onAnswer.accept(data));
     }
 }

@@ -114,8 +114,7 @@ final class Membership {
 
     /** Takes the next step for a member that asks, if this one leads and no change is under way. */
     void step(RaftNode node, String member, Source request) {
-        // The first two releases send no index.
-        long has = request.remaining() > 0 ? request.u64() : Long.MAX_VALUE;
+        long has = request.u64();
         inspect(node, report -> step(node, report, member, has));
     }
 

@@ -1,7 +1,11 @@
 package io.windlass.metrics.remote;
 
+import io.windlass.kernel.ports.PendingCalls;
 import io.windlass.metrics.tsdb.StorePage;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -18,15 +22,19 @@ final class PeerSamples {
     /** Covers the difference between the clocks of two nodes, and what a crash has lost here. */
     private static final long LATE_MILLIS = 600_000;
 
-    private static final long PATIENCE_MILLIS = 10_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private static final long SILENT_MILLIS = 10_000;
+
+    private final LongSupplier clock;
+
+    /** The request for one page; its answer is the place of the next. */
+    private final PendingCalls<Place, Place> calls;
 
     private long start;
     private long next;
     private long heardAt;
     private Optional<Place> asked = Optional.empty();
-    private long askedAt;
 
     /** The start time of the missing samples that the current request does not cover. */
     private Optional<Long> missing = Optional.empty();
@@ -51,13 +59,16 @@ final class PeerSamples {
      * Creates the state before any message.
      *
      * @param fetchedMillis the time before which this node has the peer's samples
+     * @param clock milliseconds since 1970
      */
-    PeerSamples(long fetchedMillis) {
+    PeerSamples(long fetchedMillis, LongSupplier clock) {
+        this.clock = clock;
+        this.calls = new PendingCalls<>(() -> TimeUnit.MILLISECONDS.toNanos(clock.getAsLong()));
         this.heardAt = fetchedMillis;
     }
 
     /** Records a message from the peer. */
-    void added(long ofStart, long number, long nowMillis) {
+    void added(long ofStart, long number) {
         if (ofStart != start || number != next) {
             missing(oldest());
             isBehind |= start == 0 || ofStart == start;
@@ -70,7 +81,7 @@ final class PeerSamples {
         }
         start = ofStart;
         next = number + 1;
-        heardAt = nowMillis;
+        heardAt = clock.getAsLong();
         isSilent = false;
     }
 
@@ -87,8 +98,8 @@ final class PeerSamples {
      * Returns, once, the time from which other nodes may have samples of the peer that are missing
      * here.
      */
-    Optional<Long> lost(long nowMillis) {
-        if (!isSilent && start != 0 && nowMillis - heardAt > SILENT_MILLIS) {
+    Optional<Long> lost() {
+        if (!isSilent && start != 0 && clock.getAsLong() - heardAt > SILENT_MILLIS) {
             isSilent = true;
             lost = Optional.of(oldest());
         }
@@ -150,29 +161,24 @@ final class PeerSamples {
     }
 
     /** The next request to the peer, if one is due. */
-    Optional<Place> question(long nowMillis) {
+    Optional<Place> question() {
         if (asked.isEmpty() && missing.isPresent()) {
             asked = Optional.of(new Place(missing.get(), Integer.MIN_VALUE, StorePage.Cursor.FIRST));
             missing = Optional.empty();
-            askedAt = nowMillis - PATIENCE_MILLIS;
         }
-        if (asked.isEmpty() || nowMillis - askedAt < PATIENCE_MILLIS) {
-            return Optional.empty();
-        }
-        askedAt = nowMillis;
-        return asked;
+        calls.expire();
+        Optional<Place> due = asked.filter(place -> !calls.contains(place));
+        due.ifPresent(place -> calls.add(place, TIMEOUT, answer -> answer.ifPresent(this::advance)));
+        return due;
     }
 
-    /**
-     * Records an answer.
-     *
-     * @param next where the missing samples continue; empty if these were the last
-     */
-    void found(Place place, Optional<Place> next, long nowMillis) {
-        if (asked.equals(Optional.of(place))) {
-            asked = next;
-            isBehind &= !isComplete();
-            askedAt = nowMillis - PATIENCE_MILLIS;
-        }
+    /** Records that the page at {@code place} is stored, and that the samples continue at {@code following}. */
+    void found(Place place, Place following) {
+        calls.end(place, Optional.of(following));
+    }
+
+    private void advance(Place following) {
+        asked = following.equals(Place.END) ? Optional.empty() : Optional.of(following);
+        isBehind &= !isComplete();
     }
 }

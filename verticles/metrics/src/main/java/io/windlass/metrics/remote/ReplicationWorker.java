@@ -3,7 +3,6 @@ package io.windlass.metrics.remote;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.tsdb.SampleStores;
@@ -54,7 +53,7 @@ public final class ReplicationWorker {
             holding.giveUp();
             return Future.succeededFuture();
         }
-        ReplicaLink link = nodes.links().apply(PeerLink.SAMPLES.number());
+        ReplicaLink link = nodes.samples();
         return workers.executeBlocking(() -> {
                     SampleReplication copies = new SampleReplication(link, holding, stores, clock);
                     copies.begin();

@@ -7,7 +7,6 @@ import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;
 import io.windlass.metrics.tsdb.SampleStores;
-import io.windlass.metrics.tsdb.StoreCopy;
 import io.windlass.metrics.tsdb.StorePage;
 import io.windlass.metrics.tsdb.StorePage.Cursor;
 import io.windlass.metrics.tsdb.WriteRequest;
@@ -27,13 +26,11 @@ import java.util.function.LongSupplier;
  *
  * <pre>
  *   added    0 u8 | start u64 | number u64 | tenant u32 | samples     none: a sign of life
- *   wanted   1 u8 | place | cursor                  14b101a8 sends and reads no cursor
- *   found    2 u8 | place | the next place | tenant u32 | samples     from and to 14b101a8
- *   page     3 u8 | place | cursor | the next place | its cursor | tenant u32 | {@link StorePage}
+ *   wanted   1 u8 | place
+ *   page     3 u8 | place | the next place | tenant u32 | {@link StorePage}
  *   state    4 u8 | has all u8 | the start of the receiver if it has all its samples u64 |
  *            is on an empty disk u8
- *   place    from i64 | tenant u32 | series u32     series -1: there is no next
- *   cursor   day i64 | time of day u32
+ *   place    from i64 | tenant u32 | series u32 | day i64 | time of day u32     series -1: there is no next
  *   samples  a message of remote_write, compressed
  * </pre>
  *
@@ -44,7 +41,6 @@ public final class SampleReplication {
 
     private static final int ADDED = 0;
     private static final int WANTED = 1;
-    private static final int FOUND = 2;
     private static final int PAGE = 3;
     private static final int STATE = 4;
     private static final int HEAD_BYTES = 64;
@@ -109,7 +105,7 @@ public final class SampleReplication {
     /** Runs {@code work} on the state of one other node, under its lock. */
     private <T> T of(String node, Function<PeerSamples, T> work) {
         PeerSamples arrival =
-                arrivals.computeIfAbsent(node, name -> new PeerSamples(fetched.getOrDefault(name, newest)));
+                arrivals.computeIfAbsent(node, name -> new PeerSamples(fetched.getOrDefault(name, newest), clock));
         synchronized (arrival) {
             return work.apply(arrival);
         }
@@ -248,7 +244,7 @@ public final class SampleReplication {
 
     /** Notes that other nodes may have samples of {@code node} that this one has missed. */
     private void spread(String node) {
-        Optional<Long> lost = of(node, killed -> killed.lost(clock.getAsLong()));
+        Optional<Long> lost = of(node, PeerSamples::lost);
         for (String other : others) {
             if (lost.isPresent() && !other.equals(node)) {
                 tell(other, one -> one.missing(lost.get()));
@@ -259,8 +255,8 @@ public final class SampleReplication {
     private void ask(String node) {
         // A question to a node that is away would be repeated only after a while.
         if (link.isReachable(node)) {
-            of(node, one -> one.question(clock.getAsLong()))
-                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED), true))
+            of(node, PeerSamples::question)
+                    .map(place -> place.write(new Sink(HEAD_BYTES).u8(WANTED)))
                     .ifPresent(wanted -> link.send(node, List.of(wanted.toBytes())));
         }
     }
@@ -270,13 +266,8 @@ public final class SampleReplication {
         Source in = new Source(message);
         switch (in.u8()) {
             case ADDED -> added(node, in);
-            case WANTED -> {
-                boolean hasCursor = in.remaining() > Place.BYTES;
-                Place wanted = Place.read(in, hasCursor);
-                link.send(node, List.of((hasCursor ? page(wanted) : copy(wanted)).toBytes()));
-            }
-            case FOUND -> found(node, in, false);
-            case PAGE -> found(node, in, true);
+            case WANTED -> link.send(node, List.of(page(Place.read(in)).toBytes()));
+            case PAGE -> found(node, in);
             case STATE -> tell(node, one -> one.reported(in.u8() == 1, in.u64(), in.u8() == 1));
             default -> {
                 // Ignore a message type of a newer version.
@@ -289,7 +280,7 @@ public final class SampleReplication {
         long ofNumber = in.u64();
         // A message that is not whole here leaves a gap, and pages know no limit of series.
         if (in.remaining() == 0 || keep(in.u32(), in)) {
-            tell(node, one -> one.added(ofStart, ofNumber, clock.getAsLong()));
+            tell(node, one -> one.added(ofStart, ofNumber));
         }
     }
 
@@ -306,11 +297,11 @@ public final class SampleReplication {
     }
 
     private Sink page(Place wanted) throws IOException {
-        Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE), true);
+        Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(PAGE));
         List<Integer> left =
                 stores.tenants().stream().filter(one -> one >= wanted.tenant()).toList();
         if (left.isEmpty()) {
-            return Place.END.write(answer, true);
+            return Place.END.write(answer);
         }
         int tenant = left.get(0);
         Cursor cursor = tenant == wanted.tenant() ? wanted.cursor() : Cursor.FIRST;
@@ -319,41 +310,17 @@ public final class SampleReplication {
         Place next = page.next()
                 .map(at -> new Place(wanted.fromMillis(), tenant, at))
                 .orElse(after);
-        return next.write(answer, true).u32(tenant).raw(page.bytes());
+        return next.write(answer).u32(tenant).raw(page.bytes());
     }
 
-    private Sink copy(Place wanted) throws IOException {
-        Sink answer = wanted.write(new Sink(HEAD_BYTES).u8(FOUND), false);
-        for (int tenant : stores.tenants()) {
-            if (tenant < wanted.tenant()) {
-                continue;
-            }
-            int after = tenant == wanted.tenant() ? wanted.cursor().series() : 0;
-            StoreCopy copy = stores.of(tenant).copy(after, wanted.fromMillis());
-            if (copy.message().length > 0) {
-                return new Place(wanted.fromMillis(), tenant, Place.behind(copy.last()))
-                        .write(answer, false)
-                        .u32(tenant)
-                        .raw(Snappy.compress(copy.message()));
-            }
-        }
-        return Place.END.write(answer, false);
-    }
-
-    private void found(String node, Source in, boolean isPage) throws IOException {
-        Place asked = Place.read(in, isPage);
-        Optional<Place> next = Optional.of(Place.read(in, isPage)).filter(place -> !place.isEnd());
-        if (in.remaining() > 0 && isPage) {
+    private void found(String node, Source in) throws IOException {
+        Place asked = Place.read(in);
+        Place next = Place.read(in);
+        if (in.remaining() > 0) {
             boolean isAuthority = holding.isPartial() && of(node, PeerSamples::hasAll);
             stores.of(in.u32()).catchUp().merge(in, holding.isPartial(), isAuthority);
-        } else if (in.remaining() > 0) {
-            int tenant = in.u32();
-            if (holding.isPartial()) {
-                stores.of(tenant).catchUp().keepReleasedDefault();
-            }
-            keep(tenant, in);
         }
-        tell(node, one -> one.found(asked, next, clock.getAsLong()));
+        tell(node, one -> one.found(asked, next));
         ask(node);
     }
 }

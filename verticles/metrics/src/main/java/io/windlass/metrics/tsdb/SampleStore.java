@@ -317,19 +317,6 @@ public final class SampleStore implements SampleSource, Closeable {
         return new StoreCatchUp(this, retention, reader, catalog, head, room);
     }
 
-    /**
-     * Reads a page of series from {@code fromMillis} on, for a node of 14b101a8 that catches up.
-     *
-     * @param after the number of the series behind which it goes on; 0 for the first ones
-     */
-    public StoreCopy copy(int after, long fromMillis) throws IOException {
-        return reader.copy(
-                after,
-                fromMillis,
-                clock.getAsLong() + FUTURE_MILLIS,
-                room.arriving().limit());
-    }
-
     /** The time of the newest sample, or up to a day before it; 0 if there is none. */
     public long newest() {
         return reader.newest();

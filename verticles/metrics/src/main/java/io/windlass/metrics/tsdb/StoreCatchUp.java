@@ -49,7 +49,7 @@ public final class StoreCatchUp {
     public void merge(Source page, boolean isNew, boolean isAuthority) throws IOException {
         int flags = page.u8();
         if (isNew && (flags & StorePage.RELEASED) != 0) {
-            keepReleasedDefault();
+            retention.usual(Retention.RELEASED);
         }
         if ((flags & StorePage.CHOSEN) != 0) {
             Retention theirs = new Retention(page.u32(), page.u32(), page.u32());
@@ -66,10 +66,5 @@ public final class StoreCatchUp {
         if (catalog.isOverMemory()) {
             room.retireEnded();
         }
-    }
-
-    /** Takes the default retention of a cluster whose data directories 14b101a8 made. */
-    public void keepReleasedDefault() throws IOException {
-        retention.usual(Retention.RELEASED);
     }
 }

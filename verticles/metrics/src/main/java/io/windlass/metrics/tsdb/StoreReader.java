@@ -2,7 +2,6 @@ package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
 import java.io.IOException;
@@ -18,11 +17,6 @@ import java.util.function.Function;
 
 /** Reads the samples of a store. Any thread; holds its lock only to look at the head. */
 final class StoreReader {
-    /** The most samples of one series in a copy, which must fit one message. */
-    private static final int COPIED_MAX = 500_000;
-
-    /** The memory of a sample while it is read, encoded and compressed for a copy. */
-    private static final int COPIED_BYTES = 100;
 
     /** The memory of a histogram's part beside its labels, while its whole waits to be read. */
     private static final int PART_BYTES = 256;
@@ -128,48 +122,6 @@ final class StoreReader {
             }
         }
         return present;
-    }
-
-    /**
-     * A page of series for a node of 14b101a8. One with more samples than a copy holds loses its
-     * oldest.
-     *
-     * @param newestMillis a time that no sample exceeds
-     * @param bytesMax the memory for the samples of one series
-     */
-    StoreCopy copy(int after, long fromMillis, long newestMillis, long bytesMax) throws IOException {
-        WriteRequestBuilder writer = new WriteRequestBuilder();
-        long samplesMax = Math.min(COPIED_MAX, bytesMax / COPIED_BYTES);
-        int[] last = {after};
-        try (SelectedSeries selected = catalog.select(List.of(), fromMillis, after, new SampleBudget(Long.MAX_VALUE))) {
-            boolean isLast = selected.forEachWhile(series -> {
-                if (writer.length() > WriteRequest.MESSAGE_BYTES) {
-                    return false;
-                }
-                newest(series, fromMillis, newestMillis, samplesMax)
-                        .ifPresent(samples -> copy(series, samples, writer));
-                last[0] = series.id;
-                return true;
-            });
-            return new StoreCopy(writer.finish(), last[0], isLast);
-        }
-    }
-
-    /** The samples from a time on; halves the range of time until they fit. */
-    private Optional<Series> newest(StoredSeries series, long fromMillis, long newestMillis, long samplesMax) {
-        try {
-            return new Scan(fromMillis, Long.MAX_VALUE, new SampleBudget(samplesMax), false).read(series);
-        } catch (QueryException tooMany) {
-            long later = fromMillis / 2 + newestMillis / 2;
-            return later > fromMillis ? newest(series, later, newestMillis, samplesMax) : Optional.empty();
-        }
-    }
-
-    private static void copy(StoredSeries series, Series samples, WriteRequestBuilder writer) {
-        writer.series(series);
-        for (int i = 0; i < samples.size(); i++) {
-            writer.sample(samples.time(i), samples.value(i));
-        }
     }
 
     /**

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.LiveRun;
@@ -62,7 +63,8 @@ class SharedRetentionTest {
             Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
             shared = new SharedRetention(
                     new SharedRetention.Log(entries, () -> isFormat3, () -> true), stores, () -> true);
-            ClusterPeers alone = new ClusterPeers(name, List.of(), number -> ReplicaLink.NONE, Optional::empty);
+            ClusterPeers alone =
+                    new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
             put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
                     .putRetention(new ApiForwarder(vertx, new SampleHolding(alone, stores.directory())));
         }

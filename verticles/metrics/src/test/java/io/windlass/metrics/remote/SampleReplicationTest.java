@@ -8,7 +8,6 @@ import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleBatch;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SampleReplicationTest extends ThreeStores {
-    private static final byte WANTED = 1;
 
     @Test
     void aSampleIsOnAllNodesAMomentLater() throws IOException {
@@ -182,25 +180,6 @@ class SampleReplicationTest extends ThreeStores {
 
         assertEquals(before, samples("b", 0));
         assertEquals(Map.of(), samples("a", 0));
-    }
-
-    @Test
-    void nodesOfTheLastReleaseAskAndAnswerWithoutACursor() throws IOException {
-        start("a");
-        add("a", 0, "x", now - HOUR);
-        start("b");
-        // A request without its cursor is what such a node sends, and all that it reads.
-        isLost = message -> {
-            boolean hasCursor = message.message()[0] == WANTED && message.message().length > 1 + Place.BYTES;
-            if (hasCursor) {
-                sent.add(new Sent(message.from(), message.to(), Arrays.copyOf(message.message(), 1 + Place.BYTES)));
-            }
-            return hasCursor;
-        };
-        pass(5);
-
-        assertEquals(1, samples("b", 0).size());
-        assertFalse(nodes.get("b").holding.isCatchingUp());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.windlass.metrics.remote;
 
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.promql.Engine;
 import io.windlass.metrics.promql.Labels;
@@ -55,7 +56,8 @@ abstract class ThreeStores {
             List<String> others =
                     NAMES.stream().filter(one -> !one.equals(name)).toList();
             holding = new SampleHolding(
-                    new ClusterPeers(name, others, number -> ReplicaLink.NONE, Optional::empty, () -> placed), own);
+                    new ClusterPeers(name, others, ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, () -> placed),
+                    own);
             stores = new SampleStores(own, 100, () -> now);
             copies = new SampleReplication(new Wire(name), holding, stores, () -> now);
             copies.begin();

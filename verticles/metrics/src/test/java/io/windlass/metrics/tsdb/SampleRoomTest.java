@@ -226,7 +226,7 @@ class SampleRoomTest {
     }
 
     @Test
-    void aLongSeriesIsSealedCompactedAndCopiedInPieces() throws IOException {
+    void aLongSeriesIsSealedAndCompactedInPieces() throws IOException {
         SampleStore store = open(9, 20_000_000);
         Random random = new Random(4);
         double sum = 0;
@@ -247,10 +247,6 @@ class SampleRoomTest {
                 .get(0);
         assertEquals(sum, total.value(0), 1e-6);
         assertEquals(0, store.damagedBlocks());
-        SampleBatch copied = store.batch();
-        WriteRequest.read(store.copy(0, 0).message(), copied, metadata -> {});
-        assertTrue(copied.size() > 20_000 && copied.size() <= 90_000, copied.size() + " samples");
-        assertEquals(now, copied.time(copied.size() - 1));
     }
 
     @Test

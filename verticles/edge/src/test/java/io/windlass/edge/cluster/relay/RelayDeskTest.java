@@ -8,6 +8,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.RequestHeader;
 import io.windlass.kernel.ports.MemoryPool;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ class RelayDeskTest implements PeerCalls {
     public void serve(Server server) {}
 
     @Override
-    public void call(String node, List<byte[]> request, Consumer<Optional<byte[]>> onAnswer) {
+    public void call(String node, List<byte[]> request, Duration timeout, Consumer<Optional<byte[]>> onAnswer) {
         Sink all = new Sink(0);
         request.forEach(all::raw);
         Source source = new Source(all.toBytes());
