@@ -7,8 +7,9 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.windlass.edge.cluster.codec.ValueCodec;
 import io.windlass.edge.cluster.relay.Origin;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.feature.Feature;
@@ -22,12 +23,19 @@ import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,20 +48,29 @@ import org.junit.jupiter.api.Test;
 class PlainDataTest {
     private static final List<Class<?>> RELAYED = List.of(Lookup.class, Survey.class, SharedTable.class, Origin.class);
 
-    /** The relay's envelopes, and what travels in a component of the type Object or Document. */
-    private static final List<String> UNDECLARED = List.of(
-            "edge.node.routing.Relay$Order",
-            "edge.node.routing.Relay$Result",
-            "kernel.field.FieldType$Null",
-            "features.payment.state.CheckoutView",
-            "features.payment.reconciliation.BookQuestion$Entries",
-            "features.payment.reconciliation.BookQuestion$Mismatches",
-            "features.payment.state.Reconciliation$Shown");
+    private static final List<Class<?>> PLAIN = List.of(
+            String.class,
+            Long.class,
+            Integer.class,
+            Boolean.class,
+            Double.class,
+            BigInteger.class,
+            BigDecimal.class,
+            LocalDate.class,
+            ByteBuffer.class,
+            Optional.class,
+            List.class,
+            Set.class,
+            Map.class,
+            Enum.class,
+            Answer.class,
+            Document.class);
 
     /** The types of which each node has its own instances. */
     private static final Set<Class<?>> NODE_PARTS =
             Set.of(Feature.class, Endpoint.class, Page.class, RespCommand.class, Unpacker.class);
 
+    private static final Path FROZEN = RelayedRegistry.FILE.resolveSibling("format-3-names.tsv");
     private static final Path SHAPES = Path.of("src/test/resources/released/format-3-relayed.txt");
     private static final Pattern OUTSIDE =
             Pattern.compile("java\\.(nio\\.file\\.Files|nio\\.channels\\..*|io\\.\\w*File\\w*"
@@ -67,32 +84,60 @@ class PlainDataTest {
     private final Set<String> wrong = new TreeSet<>();
 
     @Test
-    void lookupsSurveysAndTheirResultsArePlainData() {
+    void lookupsSurveysAndTheirResultsArePlainData() throws IOException {
         checkAll();
         assertTrue(seen.size() > 200, seen::toString);
         assertEquals(Set.of(), wrong);
     }
 
-    /** Nodes match records by name and components, so both are a protocol during an upgrade. */
+    /**
+     * A type that travels only in a component of the type Object, or as the document of a page, cannot be found here:
+     * append its number and name by hand.
+     */
     @Test
-    void releasedRecordsKeepTheirNamesAndComponents() throws IOException {
-        checkAll();
-        Set<String> shapes = new TreeSet<>();
-        seen.stream()
-                .filter(Class.class::isInstance)
-                .flatMap(type -> shapes((Class<?>) type))
-                .forEach(shapes::add);
-        if (Boolean.getBoolean("windlass.update") && !Files.exists(SHAPES)) {
-            Files.write(SHAPES, shapes);
+    void relayedTypesKeepTheirNumbersAndComponents() throws IOException {
+        RelayedRegistry registry = checkAll();
+        registry.add(seen.stream().filter(Class.class::isInstance).map(type -> (Class<?>) type));
+
+        List<String> breaks = registry.breaks(Files.readAllLines(FROZEN).size());
+        assertTrue(breaks.isEmpty(), () -> "in relayed-types.tsv:\n" + String.join("\n", breaks));
+        if (Boolean.getBoolean("windlass.update")) {
+            Files.write(RelayedRegistry.FILE, registry.text());
         }
-        List<String> listed = Files.readAllLines(SHAPES);
+        List<String> listed = Files.readAllLines(RelayedRegistry.FILE);
         assertEquals(
                 List.of(),
-                listed.stream().filter(line -> !shapes.contains(line)).toList(),
-                "a release relays these: keep them, and add new records");
+                registry.text().stream().filter(line -> !listed.contains(line)).toList(),
+                "-Dwindlass.update=true numbers new types and follows moves in relayed-types.tsv");
     }
 
-    /** A peer can have any record of this server constructed. */
+    @Test
+    void theAdapterHasTheNamesOfFormat3() throws IOException {
+        List<String> released = Files.readAllLines(SHAPES);
+        List<String> frozen = Files.readAllLines(FROZEN);
+        for (int i = 0; i < released.size(); i++) {
+            assertEquals(
+                    (i + 1) + "\tio/windlass/" + released.get(i).replace('.', '/'),
+                    frozen.get(i).replace(" 0 ", " "));
+        }
+    }
+
+    @Test
+    void aMoveOrARenamedComponentIsHarmlessAndAChangeOfComponentsIsNot() {
+        record Pair(long low, long high) {}
+        Function<String, RelayedRegistry> of = text -> new RelayedRegistry(List.of(text), Stream.of(Pair.class));
+        String line = of.apply("1\t" + Pair.class.getName()).text().get(0);
+
+        RelayedRegistry moved = of.apply(line.replace(".walls.", ".elsewhere.").replace("low", "least"));
+        assertEquals(List.of(), moved.breaks(1));
+        assertEquals(List.of(line), moved.text());
+        assertEquals(
+                1, of.apply(line.replace("low\thigh", "high\tlow")).breaks(1).size());
+        assertEquals(1, of.apply(line.replace("Pair\t", "Pair\t0")).breaks(1).size());
+        assertEquals(1, of.apply(line.replace("Pair", "Gone")).breaks(1).size());
+    }
+
+    /** A peer can have any numbered record constructed. */
     @Test
     void noConstructorOfARecordReachesFilesSocketsOrThreads() {
         assertEquals(
@@ -107,23 +152,16 @@ class PlainDataTest {
                         .toList());
     }
 
-    private void checkAll() {
-        RELAYED.forEach(type -> check(type, "the relay"));
-        UNDECLARED.forEach(name -> check(CODE.get("io.windlass." + name).reflect(), "the relay"));
+    private RelayedRegistry checkAll() throws IOException {
+        RelayedRegistry registry = new RelayedRegistry(
+                Files.readAllLines(RelayedRegistry.FILE),
+                CODE.stream().filter(type -> type.isRecord() || type.isEnum()).map(JavaClass::reflect));
+        Stream.concat(RELAYED.stream(), registry.types()).forEach(type -> check(type, "the relay"));
+        return registry;
     }
 
-    private static Stream<String> shapes(Class<?> type) {
-        String name = type.getName().replace("io.windlass.", "");
-        if (type.isEnum()) {
-            return Stream.of(type.getEnumConstants()).map(one -> name + " " + ((Enum<?>) one).name());
-        }
-        if (!type.isRecord()) {
-            return Stream.empty();
-        }
-        List<String> components = Stream.of(type.getRecordComponents())
-                .map(one -> one.getName() + " " + one.getGenericType().getTypeName())
-                .toList();
-        return Stream.of(name + " " + Integer.toHexString(components.hashCode()));
+    private static boolean isPlain(Class<?> type) {
+        return PLAIN.stream().anyMatch(plain -> plain.isAssignableFrom(type));
     }
 
     private void check(Type type, String owner) {
@@ -166,13 +204,13 @@ class PlainDataTest {
             Stream.of(type.getRecordComponents())
                     .forEach(component -> check(component.getGenericType(), type.getName()));
             results(type).forEach(result -> check(result, type.getName()));
-        } else if (type.isInterface() && type.getName().startsWith("io.windlass.") && !ValueCodec.isPlain(type)) {
+        } else if (type.isInterface() && type.getName().startsWith("io.windlass.") && !isPlain(type)) {
             CODE.stream()
                     .filter(one -> !one.isInterface() && one.isAssignableTo(type))
                     // No request makes a run; it travels in the channel between partitions.
                     .filter(one -> !one.isAssignableTo(RunCommand.class))
                     .forEach(one -> check(one.reflect(), type.getName()));
-        } else if (!ValueCodec.isPlain(type)) {
+        } else if (!isPlain(type)) {
             wrong.add(type.getName() + " in " + owner);
         }
     }

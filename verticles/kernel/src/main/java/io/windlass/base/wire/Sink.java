@@ -126,6 +126,16 @@ public final class Sink {
         return blob(value.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Writes a 32-bit length and the bytes. */
+    public Sink longBlob(byte[] source) {
+        return u32(source.length).raw(source);
+    }
+
+    /** Writes a 32-bit length and the text in UTF-8. */
+    public Sink longText(String value) {
+        return longBlob(value.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Overwrites 32 bits at {@code offset}, which has been written before. */
     public void u32At(int offset, int value) {
         LittleEndian.u32(bytes, offset, value);

@@ -4,6 +4,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * A little-endian byte reader over a buffer it does not own.
@@ -124,5 +127,24 @@ public final class Source {
     /** Reads a 16-bit length and as many bytes of UTF-8. */
     public String text() {
         return new String(blob(), StandardCharsets.UTF_8);
+    }
+
+    /** Reads a 32-bit length and as many bytes. */
+    public byte[] longBlob() {
+        return raw(u32());
+    }
+
+    /** Reads a 32-bit length and as many bytes of UTF-8. */
+    public String longText() {
+        return new String(longBlob(), StandardCharsets.UTF_8);
+    }
+
+    /** Reads {@code count} items into a modifiable list. */
+    public <T> List<T> list(int count, Function<Source, T> item) {
+        List<T> items = new ArrayList<>(Math.min(count, remaining()));
+        for (int i = 0; i < count; i++) {
+            items.add(item.apply(this));
+        }
+        return items;
     }
 }

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  * no node may have them all.
  *
  * <p>Plain data are numbers, texts, dates, bytes, enums, answers, documents, and records, lists,
- * sets, maps and optionals of these.
+ * sets, maps and optionals of these. Records and enum constants travel by their numbers in
+ * {@code relayed-types.tsv}.
  *
  * @param <S> the state of the feature
  * @param <R> the result; {@link Void} if the answer is all

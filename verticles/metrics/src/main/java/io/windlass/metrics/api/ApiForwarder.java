@@ -1,25 +1,19 @@
 package io.windlass.metrics.api;
 
-import io.windlass.edge.cluster.PeerCalls;
-import java.time.Duration;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.edge.cluster.PeerLink;
-import io.windlass.kernel.ports.ReplicaLink;
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.SampleHolding;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -34,7 +28,7 @@ import java.util.function.Consumer;
  * </pre>
  */
 public final class ApiForwarder {
-    
+
     private static final int TOO_LARGE = 422;
     private static final int HEAD_BYTES = 1_024;
     private static final int ANSWER_BYTES_MAX = 12 << 20;
@@ -52,11 +46,11 @@ public final class ApiForwarder {
     private final ClusterPeers nodes;
     private final SampleHolding holding;
     private final PeerCalls peers;
-private final Workers workers;
-private final Map<String, Served> calls = new ConcurrentHashMap<>();
+    private final Workers workers;
+    private final Map<String, Served> calls = new ConcurrentHashMap<>();
 
-/** A call as this node runs it for the others. */
-private record Served(Workers pool, ApiHandler.Call call) {}
+    /** A call as this node runs it for the others. */
+    private record Served(Workers pool, ApiHandler.Call call) {}
 
     public ApiForwarder(Vertx vertx, SampleHolding holding) {
         this.holding = holding;
@@ -67,13 +61,13 @@ private record Served(Workers pool, ApiHandler.Call call) {}
     }
 
     /** Wraps a call so that the leader answers it, or this node if the leader is unreachable. */
-ApiHandler.Call byLeader(String name, ApiHandler.Call own) {
-return byLeader(name, workers, own);
-}
+    ApiHandler.Call byLeader(String name, ApiHandler.Call own) {
+        return byLeader(name, workers, own);
+    }
 
-/** Like {@link #byLeader(String, ApiHandler.Call)}; {@code pool} runs it for other nodes. */
-ApiHandler.Call byLeader(String name, Workers pool, ApiHandler.Call own) {
-calls.put(name, new Served(pool, own));
+    /** Like {@link #byLeader(String, ApiHandler.Call)}; {@code pool} runs it for other nodes. */
+    ApiHandler.Call byLeader(String name, Workers pool, ApiHandler.Call own) {
+        calls.put(name, new Served(pool, own));
         return asked -> {
             Optional<ApiAnswer> answer = nodes.leader()
                     .get()
@@ -123,8 +117,7 @@ calls.put(name, new Served(pool, own));
 
     private Optional<ApiAnswer> askAny(List<String> holders, String name, ApiRequest asked) {
         for (String node : holders) {
-            Optional<ApiAnswer> answer =
-                    ask(node, name, asked, QUERY_TIMEOUT);
+            Optional<ApiAnswer> answer = ask(node, name, asked, QUERY_TIMEOUT);
             if (answer.filter(one -> one.status() != NOT_HERE.status()).isPresent()) {
                 return answer;
             }
@@ -173,45 +166,45 @@ calls.put(name, new Served(pool, own));
     }
 
     private Optional<ApiAnswer> ask(String node, String name, ApiRequest asked, Duration timeout) {
-return peers.await(node, question(name, asked), timeout).map(Source::new)
-.map(in -> new ApiAnswer(in.u16(), in.text(), Buffer.buffer(in.raw(in.remaining()))));
-}
+        return peers.await(node, question(name, asked), timeout)
+                .map(Source::new)
+                .map(in -> new ApiAnswer(in.u16(), in.text(), Buffer.buffer(in.raw(in.remaining()))));
+    }
 
-private static byte[] question(String name, ApiRequest asked) {
-Sink out = new Sink(HEAD_BYTES).text(name).u32(asked.tenant());
+    private static byte[] question(String name, ApiRequest asked) {
+        Sink out = new Sink(HEAD_BYTES).text(name).u32(asked.tenant());
         out.u8(asked.path().size());
         asked.path().forEach(out::text);
-        byte[] form = asked.parameters().encoded().getBytes(StandardCharsets.UTF_8);
-        return out.u32(form.length).raw(form).raw(asked.body()).toBytes();
+        return out.longText(asked.parameters().encoded()).raw(asked.body()).toBytes();
     }
 
     private static ApiRequest asked(Source in) {
         int tenant = in.u32();
-        List<String> path = new ArrayList<>();
-        for (int left = in.u8(); left > 0; left--) {
-            path.add(in.text());
-        }
-        String form = new String(in.raw(in.u32()), StandardCharsets.UTF_8);
+        List<String> path = in.list(in.u8(), Source::text);
+        String form = in.longText();
         return new ApiRequest(tenant, path, new Parameters(form, ""), in.raw(in.remaining()));
     }
 
     private void serve(String node, byte[] question, Consumer<byte[]> onAnswer) {
-Source in = new Source(question);
-Served served = calls.get(in.text());
-if (served != null) {
-served.pool.run(() -> served.call.answer(asked(in)), question.length, WAITING_BYTES_MAX)
-.onSuccess(answer -> send(answer, onAnswer));
-}
-}
+        Source in = new Source(question);
+        Served served = calls.get(in.text());
+        if (served != null) {
+            served.pool
+                    .run(() -> served.call.answer(asked(in)), question.length, WAITING_BYTES_MAX)
+                    .onSuccess(answer -> send(answer, onAnswer));
+        }
+    }
 
-private void send(ApiAnswer whole, Consumer<byte[]> onAnswer) {
+    private void send(ApiAnswer whole, Consumer<byte[]> onAnswer) {
         ApiAnswer answer = whole.length() <= ANSWER_BYTES_MAX
                 ? whole
                 : ApiAnswer.text(
                         TOO_LARGE, "the answer has more than 12 MB: ask for less, or ask the node " + nodes.node());
-        Sink out = new Sink(HEAD_BYTES + answer.length()).u16(answer.status()).text(answer.type().toString());
-answer.pieces().forEach(piece -> out.raw(piece.getBytes()));
-onAnswer.accept(out.toBytes());
+        Sink out = new Sink(HEAD_BYTES + answer.length())
+                .u16(answer.status())
+                .text(answer.type().toString());
+        answer.pieces().forEach(piece -> out.raw(piece.getBytes()));
+        onAnswer.accept(out.toBytes());
         whole.onSent().run();
     }
 }

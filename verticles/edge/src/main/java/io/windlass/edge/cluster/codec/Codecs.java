@@ -1,5 +1,7 @@
 package io.windlass.edge.cluster.codec;
 
+import io.windlass.base.wire.Sink;
+import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.feature.Feature;
 import java.util.ArrayList;
@@ -8,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The codecs for the commands and replies of all features. Immutable. */
+/** The codecs for the commands, replies and relayed values of all features. Immutable. */
 public final class Codecs {
     private final Map<String, Feature<?>> features = new HashMap<>();
     private final Map<Feature<?>, CommandCodec<?>> commands = new HashMap<>();
     private final ReplyCodec replies;
-    private final ValueCodec values;
+    private final NodeParts parts;
 
     /**
      * The codecs of these features.
@@ -28,7 +30,7 @@ public final class Codecs {
             rejections.addAll(feature.rejections());
         }
         this.replies = new ReplyCodec(rejections);
-        this.values = new ValueCodec(all, replies);
+        this.parts = new NodeParts(all);
     }
 
     /** Looks up a feature by name. */
@@ -50,8 +52,23 @@ public final class Codecs {
         return replies;
     }
 
-    /** Returns the codec of relayed values. */
-    public ValueCodec values() {
-        return values;
+    /** Encodes a value for a cluster that writes {@code format}; one that is not plain data is a bug. */
+    public byte[] encode(Object value, int format) {
+        Sink sink = new Sink(512);
+        new ValueOutput(sink, this, format).value(value);
+        return sink.toBytes();
+    }
+
+    /**
+     * Decodes a value of any format.
+     *
+     * @throws UnknownValueException if this version lacks a part of it
+     */
+    public Object decode(byte[] bytes) {
+        return new ValueInput(new Source(bytes), this).value();
+    }
+
+    NodeParts parts() {
+        return parts;
     }
 }

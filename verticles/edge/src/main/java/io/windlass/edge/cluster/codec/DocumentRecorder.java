@@ -3,7 +3,6 @@ package io.windlass.edge.cluster.codec;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -31,39 +30,33 @@ record DocumentRecorder(Sink sink) implements DocumentWriter {
 
     @Override
     public void text(String name, String value) {
-        begin(MemberKind.TEXT, name);
-        words(value);
+        begin(MemberKind.TEXT, name).longText(value);
     }
 
     @Override
     public void textForReaders(String name, String value) {
-        begin(MemberKind.TEXT_FOR_READERS, name);
-        words(value);
+        begin(MemberKind.TEXT_FOR_READERS, name).longText(value);
     }
 
     @Override
     public void number(String name, long value) {
-        begin(MemberKind.NUMBER, name);
-        sink.u64(value);
+        begin(MemberKind.NUMBER, name).u64(value);
     }
 
     @Override
     public void decimal(String name, long units, int places) {
-        begin(MemberKind.DECIMAL, name);
-        sink.u64(units).u8(places);
+        begin(MemberKind.DECIMAL, name).u64(units).u8(places);
     }
 
     @Override
     public void decimals(String name, List<Long> units, int places) {
-        begin(MemberKind.DECIMALS, name);
-        sink.u32(units.size()).u8(places);
+        begin(MemberKind.DECIMALS, name).u32(units.size()).u8(places);
         units.forEach(sink::u64);
     }
 
     @Override
     public void flag(String name, boolean value) {
-        begin(MemberKind.FLAG, name);
-        sink.u8(value ? 1 : 0);
+        begin(MemberKind.FLAG, name).u8(value ? 1 : 0);
     }
 
     @Override
@@ -79,26 +72,17 @@ record DocumentRecorder(Sink sink) implements DocumentWriter {
 
     @Override
     public void list(String name, List<? extends Document> values) {
-        begin(MemberKind.LIST, name);
-        sink.u32(values.size());
+        begin(MemberKind.LIST, name).u32(values.size());
         values.forEach(this::document);
     }
 
     @Override
     public void texts(String name, List<String> values) {
-        begin(MemberKind.TEXTS, name);
-        sink.u32(values.size());
-        values.forEach(this::words);
+        begin(MemberKind.TEXTS, name).u32(values.size());
+        values.forEach(sink::longText);
     }
 
-    private void begin(MemberKind kind, String name) {
-        sink.u8(kind.code());
-        words(name);
-    }
-
-    /** Writes a string with a u32 length prefix. */
-    void words(String value) {
-        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        sink.u32(bytes.length).raw(bytes);
+    private Sink begin(MemberKind kind, String name) {
+        return sink.u8(kind.code()).longText(name);
     }
 }

@@ -53,7 +53,6 @@ final class NodeParts {
     }
 
     Object find(String name) {
-        return Optional.ofNullable(byName.get(name))
-                .orElseThrow(() -> new ValueCodec.UnknownValueException(name, null));
+        return Optional.ofNullable(byName.get(name)).orElseThrow(() -> new UnknownValueException(name));
     }
 }

@@ -3,9 +3,6 @@ package io.windlass.edge.cluster.codec;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Replays a document serialized by {@link DocumentRecorder}.
@@ -15,12 +12,7 @@ import java.util.List;
 record RecordedDocument(byte[] members) implements Document {
     /** Reads a document as a whole. */
     static RecordedDocument read(Source source) {
-        return new RecordedDocument(source.raw(source.u32()));
-    }
-
-    /** Reads a string with a u32 length prefix. */
-    static String words(Source source) {
-        return new String(source.raw(source.u32()), StandardCharsets.UTF_8);
+        return new RecordedDocument(source.longBlob());
     }
 
     @Override
@@ -28,18 +20,18 @@ record RecordedDocument(byte[] members) implements Document {
         Source source = new Source(members);
         while (source.remaining() > 0) {
             MemberKind kind = MemberKind.of(source.u8());
-            String name = words(source);
+            String name = source.longText();
             switch (kind) {
-                case TEXT -> out.text(name, words(source));
-                case TEXT_FOR_READERS -> out.textForReaders(name, words(source));
+                case TEXT -> out.text(name, source.longText());
+                case TEXT_FOR_READERS -> out.textForReaders(name, source.longText());
                 case NUMBER -> out.number(name, source.u64());
                 case DECIMAL -> out.decimal(name, source.u64(), source.u8());
                 case DECIMALS -> decimals(name, source, out);
                 case FLAG -> out.flag(name, source.u8() != 0);
                 case ABSENT -> out.absent(name);
                 case OBJECT -> out.object(name, read(source));
-                case LIST -> out.list(name, documents(source));
-                case TEXTS -> out.texts(name, texts(source));
+                case LIST -> out.list(name, source.list(source.u32(), RecordedDocument::read));
+                case TEXTS -> out.texts(name, source.list(source.u32(), Source::longText));
             }
         }
     }
@@ -47,28 +39,6 @@ record RecordedDocument(byte[] members) implements Document {
     private static void decimals(String name, Source source, DocumentWriter out) {
         int count = source.u32();
         int places = source.u8();
-        List<Long> units = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            units.add(source.u64());
-        }
-        out.decimals(name, units, places);
-    }
-
-    private static List<Document> documents(Source source) {
-        int count = source.u32();
-        List<Document> documents = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            documents.add(read(source));
-        }
-        return documents;
-    }
-
-    private static List<String> texts(Source source) {
-        int count = source.u32();
-        List<String> texts = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            texts.add(words(source));
-        }
-        return texts;
+        out.decimals(name, source.list(count, Source::u64), places);
     }
 }

@@ -10,7 +10,6 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,49 +66,30 @@ public final class ReplyCodec {
             sink.u8(REJECTED).u16(rejected.rejection().number());
             out.document(rejected.members());
         } else if (answer instanceof Malformed malformed) {
-            sink.u8(MALFORMED);
-            out.words(malformed.code());
-            out.words(malformed.field());
-            out.words(malformed.detail());
+            sink.u8(MALFORMED)
+                    .longText(malformed.code())
+                    .longText(malformed.field())
+                    .longText(malformed.detail());
         } else {
             Unavailable unavailable = (Unavailable) answer;
-            sink.u8(UNAVAILABLE).u16(unavailable.reason().number());
-            out.words(unavailable.detail());
+            sink.u8(UNAVAILABLE).u16(unavailable.reason().number()).longText(unavailable.detail());
         }
     }
 
     /** Reads the next reply. */
     public Reply read(Source source) {
         boolean isReplayed = source.u8() == REPLAYED;
-        int count = source.u8();
-        List<Position> positions = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            int partition = source.u32();
-            positions.add(new Position(partition, source.u64()));
-        }
+        List<Position> positions = source.list(source.u8(), in -> new Position(in.u32(), in.u64()));
         return new Reply(answer(source), positions, isReplayed);
     }
 
     private Answer answer(Source source) {
         int kind = source.u8();
         return switch (kind) {
-            case ACCEPTED -> {
-                Answer.Success success = known(successes, source.u16());
-                yield new Answer.Accepted(success, RecordedDocument.read(source));
-            }
-            case REJECTED -> {
-                Rejection rejection = known(rejections, source.u16());
-                yield new Rejected(rejection, RecordedDocument.read(source));
-            }
-            case MALFORMED -> {
-                String code = RecordedDocument.words(source);
-                String field = RecordedDocument.words(source);
-                yield new Malformed(code, field, RecordedDocument.words(source));
-            }
-            case UNAVAILABLE -> {
-                Unavailable.Reason reason = known(reasons, source.u16());
-                yield new Unavailable(reason, RecordedDocument.words(source));
-            }
+            case ACCEPTED -> new Answer.Accepted(known(successes, source.u16()), RecordedDocument.read(source));
+            case REJECTED -> new Rejected(known(rejections, source.u16()), RecordedDocument.read(source));
+            case MALFORMED -> new Malformed(source.longText(), source.longText(), source.longText());
+            case UNAVAILABLE -> new Unavailable(known(reasons, source.u16()), source.longText());
             default -> throw new Invariant("an answer has the unknown kind " + kind);
         };
     }

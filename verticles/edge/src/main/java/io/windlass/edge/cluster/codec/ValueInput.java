@@ -1,95 +1,71 @@
 package io.windlass.edge.cluster.codec;
 
 import io.windlass.base.wire.Source;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** Reads one value of {@link ValueCodec}. */
+/** Reads one relayed value, see {@link ValueKind}. */
 final class ValueInput {
     /** Far beyond any relayed value, and far below the stack of a loop. */
     private static final int DEPTH_MAX = 200;
 
-    final Source source;
-    private final List<Class<?>> classes = new ArrayList<>();
-
-    private final NodeParts parts;
-    private final ReplyCodec replies;
+    private final Format3Names names = new Format3Names();
+    private final Source source;
+    private final Codecs codecs;
     private int depth;
 
-    ValueInput(byte[] bytes, NodeParts parts, ReplyCodec replies) {
-        this.source = new Source(bytes);
-        this.parts = parts;
-        this.replies = replies;
+    ValueInput(Source source, Codecs codecs) {
+        this.source = source;
+        this.codecs = codecs;
     }
 
     Object value() {
         if (++depth > DEPTH_MAX) {
-            throw new ValueCodec.UnknownValueException("the depth of values", null);
+            throw new UnknownValueException("the depth of values");
         }
-        Object value = content();
+        Object value = content(source.u8());
         depth--;
         return value;
     }
 
-    private Object content() {
-        int kind = source.u8();
-        if (kind > ValueCodec.PART + ValueCodec.KINDS.size()) {
-            throw new ValueCodec.UnknownValueException("the kind " + kind, null);
-        }
+    private Object content(int kind) {
         return switch (kind) {
-            case ValueCodec.NULL -> null;
-            case ValueCodec.PART -> parts.find(source.text());
-            default -> ValueCodec.KINDS.get(kind - ValueCodec.PART - 1).reader().apply(this);
+            case ValueKind.NULL -> null;
+            case ValueKind.PART -> codecs.parts().find(source.text());
+            case ValueKind.TEXT -> source.longText();
+            case ValueKind.LONG -> source.u64();
+            case ValueKind.INT -> source.u32();
+            case ValueKind.FLAG -> source.u8() != 0;
+            case ValueKind.DOUBLE -> Double.longBitsToDouble(source.u64());
+            case ValueKind.BIG_INTEGER -> new BigInteger(source.longBlob());
+            case ValueKind.BIG_DECIMAL -> new BigDecimal(source.longText());
+            case ValueKind.DATE -> LocalDate.ofEpochDay(source.u64());
+            case ValueKind.BYTES -> ByteBuffer.wrap(source.longBlob());
+            case ValueKind.OPTIONAL -> Optional.ofNullable(value());
+            case ValueKind.LIST -> source.list(source.u32(), in -> value());
+            case ValueKind.SET -> new LinkedHashSet<>(source.list(source.u32(), in -> value()));
+            case ValueKind.SORTED_MAP -> entries(new TreeMap<>());
+            case ValueKind.MAP -> entries(new LinkedHashMap<>());
+            case ValueKind.ANSWER -> codecs.replies().read(source).answer();
+            case ValueKind.DOCUMENT -> RecordedDocument.read(source);
+            case ValueKind.NUMBERED -> RelayedType.numbered(source.u16()).read(this);
+            case Format3Names.CONSTANT, Format3Names.RECORD ->
+                names.read(kind, source).read(this);
+            default -> throw new UnknownValueException("the kind " + kind);
         };
     }
 
-    byte[] bytes() {
-        return source.raw(source.u32());
-    }
-
-    Object all(Collection<Object> values) {
-        for (int count = source.u32(); count > 0; count--) {
-            values.add(value());
-        }
-        return values;
-    }
-
-    Object entries(Map<Object, Object> map) {
+    private Object entries(Map<Object, Object> map) {
         for (int count = source.u32(); count > 0; count--) {
             map.put(value(), value());
         }
         return map;
-    }
-
-    Object constant() {
-        Object[] constants = type().getEnumConstants();
-        String name = source.text();
-        return Stream.of(constants)
-                .filter(one -> ((Enum<?>) one).name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new ValueCodec.UnknownValueException(name, null));
-    }
-
-    Object answer() {
-        return replies.read(source).answer();
-    }
-
-    Object record() {
-        return RecordShape.of(type()).make(this::value);
-    }
-
-    private Class<?> type() {
-        int number = source.u16();
-        if (number == classes.size()) {
-            Class<?> type = RecordShape.named(source.text());
-            if (source.u32() != ValueCodec.fingerprint(type)) {
-                throw new ValueCodec.UnknownValueException(type.getName(), null);
-            }
-            classes.add(type);
-        }
-        return classes.get(number);
     }
 }

@@ -3,88 +3,86 @@ package io.windlass.edge.cluster.codec;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.partition.Reply;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.time.LocalDate;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 
-/** Writes one value of {@link ValueCodec}. */
+/** Writes one relayed value, see {@link ValueKind}. */
 final class ValueOutput {
-    final Sink sink = new Sink(512);
-    final DocumentRecorder documents = new DocumentRecorder(sink);
-    private final Map<Class<?>, Integer> classes = new HashMap<>();
+    private final Format3Names names = new Format3Names();
+    private final Sink sink;
+    private final Codecs codecs;
+    private final int format;
 
-    private final NodeParts parts;
-    private final ReplyCodec replies;
-
-    ValueOutput(NodeParts parts, ReplyCodec replies) {
-        this.parts = parts;
-        this.replies = replies;
+    ValueOutput(Sink sink, Codecs codecs, int format) {
+        this.sink = sink;
+        this.codecs = codecs;
+        this.format = format;
     }
 
     void value(Object value) {
+        Optional<String> part = codecs.parts().name(value);
         if (value == null) {
-            sink.u8(ValueCodec.NULL);
-            return;
-        }
-        Optional<String> part = parts.name(value);
-        if (part.isPresent()) {
-            sink.u8(ValueCodec.PART).text(part.get());
-            return;
-        }
-        int index = ValueCodec.KIND_OF.get(value.getClass());
-        if (index < 0) {
-            throw new Invariant(value.getClass().getName() + " is not plain data");
-        }
-        sink.u8(ValueCodec.PART + 1 + index);
-        ValueCodec.KINDS.get(index).write(this, value);
-    }
-
-    void bytes(byte[] bytes) {
-        sink.u32(bytes.length).raw(bytes);
-    }
-
-    void buffer(ByteBuffer buffer) {
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(buffer.position(), bytes);
-        bytes(bytes);
-    }
-
-    void all(Collection<?> values) {
-        sink.u32(values.size());
-        values.forEach(this::value);
-    }
-
-    void entries(Map<?, ?> map) {
-        sink.u32(map.size());
-        map.forEach((key, value) -> {
-            value(key);
-            value(value);
-        });
-    }
-
-    void constant(Enum<?> constant) {
-        type(constant.getDeclaringClass());
-        sink.text(constant.name());
-    }
-
-    void answer(Answer answer) {
-        replies.write(Reply.of(answer), sink);
-    }
-
-    void record(Record record) {
-        type(record.getClass());
-        RecordShape.of(record.getClass()).forEach(record, this::value);
-    }
-
-    private void type(Class<?> type) {
-        Integer known = classes.putIfAbsent(type, classes.size());
-        if (known == null) {
-            sink.u16(classes.size() - 1).text(type.getName()).u32(ValueCodec.fingerprint(type));
+            sink.u8(ValueKind.NULL);
+        } else if (part.isPresent()) {
+            sink.u8(ValueKind.PART).text(part.get());
+        } else if (value instanceof String text) {
+            sink.u8(ValueKind.TEXT).longText(text);
+        } else if (value instanceof Long number) {
+            sink.u8(ValueKind.LONG).u64(number);
+        } else if (value instanceof Integer number) {
+            sink.u8(ValueKind.INT).u32(number);
+        } else if (value instanceof Boolean flag) {
+            sink.u8(ValueKind.FLAG).u8(flag ? 1 : 0);
+        } else if (value instanceof Double number) {
+            sink.u8(ValueKind.DOUBLE).u64(Double.doubleToRawLongBits(number));
+        } else if (value instanceof BigInteger number) {
+            sink.u8(ValueKind.BIG_INTEGER).longBlob(number.toByteArray());
+        } else if (value instanceof BigDecimal number) {
+            sink.u8(ValueKind.BIG_DECIMAL).longText(number.toString());
+        } else if (value instanceof LocalDate date) {
+            sink.u8(ValueKind.DATE).u64(date.toEpochDay());
+        } else if (value instanceof ByteBuffer bytes) {
+            sink.u8(ValueKind.BYTES).u32(bytes.remaining()).raw(bytes);
+        } else if (value instanceof Optional<?> optional) {
+            sink.u8(ValueKind.OPTIONAL);
+            value(optional.orElse(null));
+        } else if (value instanceof Collection<?> values) {
+            sink.u8(values instanceof Set ? ValueKind.SET : ValueKind.LIST).u32(values.size());
+            values.forEach(this::value);
+        } else if (value instanceof Map<?, ?> map) {
+            sink.u8(map instanceof SortedMap ? ValueKind.SORTED_MAP : ValueKind.MAP)
+                    .u32(map.size());
+            map.forEach((key, mapped) -> {
+                value(key);
+                value(mapped);
+            });
+        } else if (value instanceof Answer answer) {
+            codecs.replies().write(Reply.of(answer), sink.u8(ValueKind.ANSWER));
         } else {
-            sink.u16(known);
+            RelayedType.of(value).ifPresentOrElse(type -> numbered(type, value), () -> document(value));
         }
+    }
+
+    private void numbered(RelayedType type, Object value) {
+        if (format > Format3Names.FORMAT || !names.write(type, sink)) {
+            sink.u8(ValueKind.NUMBERED).u16(type.number());
+        }
+        type.write(value, this);
+    }
+
+    private void document(Object value) {
+        if (!(value instanceof Document document)) {
+            throw new Invariant(value.getClass().getName() + " is not plain data, or not in relayed-types.tsv");
+        }
+        new DocumentRecorder(sink.u8(ValueKind.DOCUMENT)).document(document);
     }
 }

@@ -3,7 +3,7 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.windlass.base.wire.Source;
-import io.windlass.edge.cluster.codec.ValueCodec;
+import io.windlass.edge.cluster.codec.UnknownValueException;
 import io.windlass.edge.cluster.relay.RelayDesk;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.PartitionVerticle;
@@ -12,14 +12,21 @@ import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.ports.MemoryPool;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@link RelayTask tasks} on the nodes that have a partition, and those of other nodes here.
  * Every result brings the partition's shared tables along, if the caller's are older. Any thread.
  */
 final class Relay {
+    private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
+    private static final int UNKNOWN_MAX = 100;
+
     /** Leaves a quarter of the calls between two nodes to commands. */
     private static final int TASKS_MAX = 49_152;
 
@@ -32,7 +39,7 @@ final class Relay {
     private final Context loop;
     private final RelaySessions sessions;
     private final RelayDesk desk;
-    private final UnknownValueLog unknown = new UnknownValueLog();
+    private final Set<String> unknown = ConcurrentHashMap.newKeySet();
     private final Admission admission = new Admission(TASKS_MAX);
 
     /** A task with the version of the shared tables that its caller has of the partition. */
@@ -77,7 +84,11 @@ final class Relay {
         }
         SharedWait patience = new SharedWait();
         try {
-            Order order = (Order) forwarding.codecs().values().read(bytes);
+            Optional<Order> known = decode(bytes, Order.class);
+            if (known.isEmpty()) {
+                return Optional.empty();
+            }
+            Order order = known.get();
             if (!(order.task instanceof RelayTasks.AwaitTables) && !service.serves(partition.get())) {
                 return Optional.empty();
             }
@@ -85,12 +96,10 @@ final class Relay {
                 if (value.isEmpty()) {
                     onResult.accept(Optional.empty());
                 } else {
-                    encode(new Result(value.get(), service.tables().newerThan(number, order.tables)), onResult);
+                    answer(new Result(value.get(), service.tables().newerThan(number, order.tables)), onResult);
                 }
             });
-        } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
-            unknown.add(ofAnotherVersion);
-            return Optional.empty();
+
         } catch (RuntimeException | Error exception) {
             InternalErrors.PEER.add(exception);
             onResult.accept(Optional.empty());
@@ -112,10 +121,26 @@ final class Relay {
     }
 
     /** On a worker, because a partition may share this loop. */
-    private void encode(Result result, Consumer<Optional<byte[]>> onResult) {
-        loop.executeBlocking(() -> forwarding.codecs().values().write(result), false)
+    private void answer(Result result, Consumer<Optional<byte[]>> onResult) {
+        loop.executeBlocking(() -> encode(result), false)
                 .onFailure(InternalErrors.PEER::add)
                 .onComplete(done -> onResult.accept(Optional.ofNullable(done.result())));
+    }
+
+    byte[] encode(Object value) {
+        return forwarding.codecs().encode(value, forwarding.format().inUse());
+    }
+
+    /** Empty for a value of another version. That is logged once, since its request only times out. */
+    <T> Optional<T> decode(byte[] bytes, Class<T> type) {
+        try {
+            return Optional.of(type.cast(forwarding.codecs().decode(bytes)));
+        } catch (UnknownValueException e) {
+            if (unknown.size() < UNKNOWN_MAX && unknown.add(e.getMessage())) {
+                LOG.warn("a relayed request cannot be read, finish the upgrade of all nodes: {}", e.getMessage());
+            }
+            return Optional.empty();
+        }
     }
 
     void onLoop(Runnable task) {
@@ -124,10 +149,6 @@ final class Relay {
 
     Forwarding forwarding() {
         return forwarding;
-    }
-
-    UnknownValueLog unknown() {
-        return unknown;
     }
 
     MemoryPool memory() {

@@ -2,7 +2,6 @@ package io.windlass.edge.node.routing;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.cluster.PeerCalls;
-import io.windlass.edge.cluster.codec.ValueCodec;
 import io.windlass.edge.cluster.relay.RelayCall;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.node.hosting.Mailbox;
@@ -10,8 +9,8 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Brings one task to a node with its partition, the leader first, and tries the others until one
@@ -78,10 +77,7 @@ final class RelayRun<T> {
             untried.add(earlier);
         }
         comeHome(() -> {
-            order = relay.forwarding()
-                    .codecs()
-                    .values()
-                    .write(new Relay.Order(task, relay.tables().version(number())));
+            order = relay.encode(new Relay.Order(task, relay.tables().version(number())));
             deadlineNanos = System.nanoTime() + partition.settings().limits().waitNanos();
             round();
         });
@@ -163,29 +159,24 @@ final class RelayRun<T> {
         }
     }
 
-    /** A failed decoding is repeated on this loop, which then gets its exception. */
     private void decode(byte[] bytes) {
-        ValueCodec codec = relay.forwarding().codecs().values();
         if (bytes.length <= INLINE_BYTES_MAX) {
-            take(() -> codec.read(bytes));
+            take(relay.decode(bytes, Relay.Result.class));
         } else {
             Vertx.currentContext()
-                    .executeBlocking(() -> codec.read(bytes), false)
-                    .onComplete(
-                            done -> comeHome(() -> take(() -> done.succeeded() ? done.result() : codec.read(bytes))));
+                    .executeBlocking(() -> relay.decode(bytes, Relay.Result.class), false)
+                    .onSuccess(result -> comeHome(() -> take(result)))
+                    .onFailure(bug -> comeHome(() -> crash(bug)));
         }
     }
 
     @SuppressWarnings("unchecked") // The other node has run this task.
-    private void take(Supplier<Object> decoded) {
-        Relay.Result result;
-        try {
-            result = (Relay.Result) decoded.get();
-        } catch (ValueCodec.UnknownValueException ofAnotherVersion) {
-            relay.unknown().add(ofAnotherVersion);
+    private void take(Optional<Relay.Result> decoded) {
+        if (decoded.isEmpty()) {
             ended(RelayCall.End.LOST, new byte[0]);
             return;
         }
+        Relay.Result result = decoded.get();
         result.tables().forEach(table -> relay.tables().published(number(), table));
         succeed((T) result.value());
     }
@@ -195,10 +186,14 @@ final class RelayRun<T> {
             try {
                 step.run();
             } catch (RuntimeException | Error exception) {
-                InternalErrors.ROUTING.add(exception);
-                fail(Unavailable.FAILED);
+                crash(exception);
             }
         });
+    }
+
+    private void crash(Throwable bug) {
+        InternalErrors.ROUTING.add(bug);
+        fail(Unavailable.FAILED);
     }
 
     private void succeed(T result) {

@@ -1,65 +1,90 @@
 package io.windlass.edge.cluster.codec;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.windlass.base.check.Invariant;
+import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
-import java.time.DayOfWeek;
+import io.windlass.kernel.partition.Freshness;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A node builds only its own records from the bytes of a peer. */
+/** Values travel by number, or by the names of 0.3.0, and a node builds only numbered ones. */
 class ValueCodecTest {
-    private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
+    private static final String ID = "io/windlass/base/wire/Id128".replace('/', '.');
+    private static final int ID_HASH = 0x23a2c48f;
 
-    private final ValueCodec codec = new Codecs(List.of(), List.of()).values();
+    private final Codecs codecs = new Codecs(List.of(), List.of());
 
-    private record Pair(String name, Optional<Long> count) {}
+    private record Unnumbered() {}
 
-    /** Notes its initialization. */
-    static final class Ordinary {
-        static {
-            HAS_RUN.set(true);
-        }
+    @Test
+    void everyKindArrivesEqualInBothFormats() {
+        List<Object> values = Arrays.asList(
+                null,
+                "a",
+                1L,
+                2,
+                true,
+                0.5,
+                BigInteger.TEN,
+                BigDecimal.ONE,
+                LocalDate.EPOCH,
+                ByteBuffer.wrap(new byte[] {1}),
+                Optional.empty(),
+                Set.of(1),
+                Map.of(1, 2),
+                new TreeMap<>(Map.of(3, 4)),
+                new Id128(1, 2),
+                new Id128(3, 4),
+                List.of(Freshness.Consistency.values()));
+
+        assertEquals(values, codecs.decode(codecs.encode(values, 3)));
+        assertEquals(values, codecs.decode(codecs.encode(values, 4)));
     }
 
     @Test
-    void aRecordArrivesEqual() {
-        var pairs = List.of(new Pair("a", Optional.of(1L)), new Pair("b", Optional.empty()));
-        assertEquals(pairs, codec.read(codec.write(pairs)));
+    void aRecordHasItsReleasedNameInFormat3AndOnlyANumberAfterwards() {
+        assertArrayEquals(id(named(ID, ID_HASH)), codecs.encode(new Id128(1, 2), 3));
+        assertArrayEquals(id(new Sink(0).u8(20).u16(7)), codecs.encode(new Id128(1, 2), 4));
     }
 
     @Test
-    void aClassOfALibraryOrOneThatIsNoRecordIsRefusedAndDoesNotRun() {
-        assertUnknown(codec.write(DayOfWeek.MONDAY));
-        assertUnknown(record("java.lang.ProcessBuilder", 0));
-        assertUnknown(record(Ordinary.class.getName(), 0));
-        assertFalse(HAS_RUN.get());
-    }
-
-    @Test
-    void aRecordThatWasRenamedOrHasOtherComponentsIsRefused() {
-        assertUnknown(record(Pair.class.getName() + "s", ValueCodec.fingerprint(Pair.class)));
-        assertUnknown(record(Pair.class.getName(), ValueCodec.fingerprint(Pair.class) + 1));
+    void anUnknownNumberNameOrHashIsRefused() {
+        assertUnknown(id(new Sink(0).u8(20).u16(0)));
+        assertUnknown(id(named(ID, ID_HASH + 1)));
+        assertUnknown(id(named(Unnumbered.class.getName(), 1)));
+        assertThrows(Invariant.class, () -> codecs.encode(new Unnumbered(), 4));
     }
 
     @Test
     void endlessNestingIsRefused() {
         byte[] optionals = new byte[100_000];
-        Arrays.fill(optionals, codec.write(Optional.empty())[0]);
+        Arrays.fill(optionals, (byte) ValueKind.OPTIONAL);
+
         assertUnknown(optionals);
     }
 
-    private byte[] record(String name, int fingerprint) {
-        int kind = codec.write(new Pair("", Optional.empty()))[0];
-        return new Sink(256).u8(kind).u16(0).text(name).u32(fingerprint).toBytes();
+    private static Sink named(String name, int hash) {
+        return new Sink(0).u8(18).u16(0).text(name).u32(hash);
+    }
+
+    private static byte[] id(Sink head) {
+        return head.u8(3).u64(1).u8(3).u64(2).toBytes();
     }
 
     private void assertUnknown(byte[] bytes) {
-        assertThrows(ValueCodec.UnknownValueException.class, () -> codec.read(bytes));
+        assertThrows(UnknownValueException.class, () -> codecs.decode(bytes));
     }
 }

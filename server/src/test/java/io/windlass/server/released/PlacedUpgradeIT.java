@@ -1,0 +1,115 @@
+package io.windlass.server.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.windlass.base.client.Await;
+import io.windlass.kernel.format.FormatFeature;
+import io.windlass.server.cli.VerbRun;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Launch;
+import io.windlass.server.it.harness.RunningServer;
+import io.windlass.server.production.MainFlow;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Upgrades a cluster of 0.3.0 with one replica of each partition, so that old and new nodes relay to each other. */
+@Tag("release")
+@Tag("upgrades")
+class PlacedUpgradeIT {
+    private static final List<Integer> NODES = List.of(1, 2, 3);
+    private static final List<String> LISTS = List.of(
+            "accounts",
+            "events",
+            "transfers",
+            "holds",
+            "payments",
+            "sellers",
+            "hotels",
+            "users",
+            "leaderboards",
+            "topics",
+            "audit/journal",
+            "audit/trial-balance");
+
+    private final Map<Integer, RunningServer> running = new TreeMap<>();
+    private final List<Integer> ports =
+            NODES.stream().map(node -> Launch.freePort()).toList();
+    private final String peers =
+            NODES.stream().map(node -> node + "=127.0.0.1:" + Launch.freePort()).collect(Collectors.joining(","));
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void stop() {
+        running.values().forEach(RunningServer::kill);
+    }
+
+    @Test
+    void everyNodeServesEverythingAtEachStep() throws IOException {
+        Path released = Release.FORMAT_3.checkout();
+        for (int node : NODES) {
+            running.put(node, launch(node).from(released).start());
+        }
+        running.values().forEach(RunningServer::awaitReady);
+        runFlows(1, "old");
+
+        for (int node : NODES) {
+            assertEquals(0, running.get(node).terminate());
+            running.put(node, launch(node).startReady());
+            NODES.forEach(one -> read(one, "old"));
+            if (node < NODES.size()) {
+                runFlows(2, "mixed" + node);
+                String backup = directory.resolve("backup" + node).toString();
+                VerbRun.of("backup", "--data", launch(2).data().toString(), "--to", backup)
+                        .done();
+            }
+        }
+
+        Await.untilAsserted(() -> client(1).post("/v1/cluster/format", "").has("/format", "" + FormatFeature.NEWEST));
+        NODES.forEach(one -> read(one, "mixed2"));
+    }
+
+    private void runFlows(int node, String run) {
+        for (MainFlow flow : MainFlow.values()) {
+            flow.runToEnd(client(node), run + flow.name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    private void read(int node, String run) {
+        Client http = client(node);
+        for (MainFlow flow : MainFlow.values()) {
+            flow.awaitEffect(http, run + flow.name().toLowerCase(Locale.ROOT));
+        }
+        LISTS.forEach(list -> http.get("/v1/" + list).expect(200));
+        Await.untilAsserted(() -> http.get("/api/v1/query?query=count(up%7Bjob=%22windlass%22%7D)")
+                .has("/data/result/0/value/1", "3"));
+        running.values().forEach(server -> assertFalse(server.stderr().contains("cannot be read"), server::stderr));
+    }
+
+    private Client client(int node) {
+        return new Client(URI.create("http://127.0.0.1:" + ports.get(node - 1)));
+    }
+
+    private Launch launch(int node) {
+        return Launch.on(directory.resolve("node-" + node))
+                .with("node.id=" + node)
+                .with("http.port=" + ports.get(node - 1))
+                .with("peers.nodes=" + peers)
+                .with("peers.replicas=1")
+                .with("groups.money.partitions=4")
+                .with("groups.live.partitions=3")
+                .with("groups.queue.partitions=3");
+    }
+}
