@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertx.core.Vertx;
+import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.feature.contract.LiveRun;
@@ -58,8 +59,10 @@ class SharedRetentionTest {
             stores = new SampleStores(directory.resolve(name), 9, () -> now);
             opened.add(stores);
             Entries entries = new Entries(SharedRetentionTest.this::run, vertx.getOrCreateContext());
-            shared = new SharedRetention(new SharedRetention.Log(entries, () -> true), stores, () -> true);
-            ClusterPeers alone = new ClusterPeers(name, List.of(), number -> ReplicaLink.NONE, Optional::empty);
+            shared = new SharedRetention(
+                    new SharedRetention.Log(entries, () -> true), stores, () -> true);
+            ClusterPeers alone =
+                    new ClusterPeers(name, List.of(), ReplicaLink.NONE, PeerCalls.NONE, Optional::empty, List::of);
             put = new StoreApi(stores, new MetricMetadata(stores.room().metadata()), shared)
                     .putRetention(new ApiForwarder(vertx, new SampleHolding(alone, stores.directory())));
         }
