@@ -70,6 +70,7 @@
     <jvm.options>jvm-17.options</jvm.options>
 
     <aircompressor.version>2.0.3</aircompressor.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.4.1</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <awssdk.version>2.59.7</awssdk.version>
@@ -96,10 +97,13 @@
     <netty.version>4.2.20.Final</netty.version>
     <openapi-generator.version>7.14.0</openapi-generator.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <stripe.version>33.2.0</stripe.version>
     <gson.version>2.10.1</gson.version>
     <opening-hours.version>0.29.0</opening-hours.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus-client.version>1.10.0</prometheus-client.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <prowide.version>SRU2025-10.3.14</prowide.version>
     <re2j.version>1.8</re2j.version>
     <s3proxy.version>2.6.0</s3proxy.version>
@@ -238,9 +242,9 @@
         <version>${vertx.version}</version>
       </dependency>
       <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-micrometer-metrics</artifactId>
-        <version>${vertx.version}</version>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -334,6 +338,22 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${opentelemetry-proto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <!-- Keep it at the version that Micrometer brings. -->
+      <dependency>
+        <groupId>io.prometheus</groupId>
+        <artifactId>prometheus-metrics-exposition-formats</artifactId>
+        <version>${prometheus-client.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars</groupId>

@@ -1,5 +1,6 @@
 package io.windlass.metrics.api;
 
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceResponse;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.windlass.metrics.ingest.ContentEncoding;
@@ -56,7 +57,7 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
 
     private static ApiAnswer success(OtlpRequest.Rejected rejected, boolean isJson) {
         JsonObject json = new JsonObject();
-        ProtobufBuffer out = new ProtobufBuffer();
+        var out = ExportMetricsServiceResponse.newBuilder();
         if (!rejected.message().isEmpty()) {
             json.put(
                     "partialSuccess",
@@ -65,23 +66,20 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
                             Long.toString(rejected.dataPoints()),
                             "errorMessage",
                             rejected.message()));
-            ProtobufBuffer partial = new ProtobufBuffer();
-            partial.put(Fields.tag(1, Fields.VARINT)).varint(rejected.dataPoints());
-            partial.field(Fields.tag(2, Fields.BYTES), rejected.message());
-            out.field(Fields.tag(1, Fields.BYTES), partial.toBytes());
+            out.getPartialSuccessBuilder().setRejectedDataPoints(rejected.dataPoints()).setErrorMessage(rejected.message());
         }
-        return either(OK, json, out, isJson);
+        return either(OK, json, out.build().toByteArray(), isJson);
     }
 
     /** The body is a {@code google.rpc.Status}. */
     private static ApiAnswer failure(int status, String message, boolean isJson) {
         ProtobufBuffer out = new ProtobufBuffer().field(Fields.tag(2, Fields.BYTES), message);
-        return either(status, JsonObject.of("message", message), out, isJson);
+        return either(status, JsonObject.of("message", message), out.toBytes(), isJson);
     }
 
-    private static ApiAnswer either(int status, JsonObject json, ProtobufBuffer protobuf, boolean isJson) {
+    private static ApiAnswer either(int status, JsonObject json, byte[] protobuf, boolean isJson) {
         return isJson
                 ? new ApiAnswer(status, JSON, json.toBuffer())
-                : new ApiAnswer(status, PROTOBUF, Buffer.buffer(protobuf.toBytes()));
+                : new ApiAnswer(status, PROTOBUF, Buffer.buffer(protobuf));
     }
 }

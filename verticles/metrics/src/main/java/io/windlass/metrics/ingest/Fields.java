@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
  */
 public final class Fields {
     public static final int VARINT = 0;
-    public static final int FIXED = 1;
+    
     public static final int BYTES = 2;
 
     private static final int TEXT_BYTES_MAX = 1 << 20;
@@ -42,10 +42,7 @@ public final class Fields {
         return field << 3 | type;
     }
 
-    /** Decodes the zigzag form of a signed number. */
-    public static long signed(long value) {
-        return value >>> 1 ^ -(value & 1);
-    }
+    
 
     /** The value of a 64-bit number without a sign. */
     public static double unsigned(long value) {
@@ -85,48 +82,11 @@ public final class Fields {
         return last[0];
     }
 
-    /** The bits of a field of the type {@link #VARINT} or {@link #FIXED}. */
-    public OptionalLong bits(int field, int type) {
-        OptionalLong[] last = {OptionalLong.empty()};
-        scan(tag(field, type), in -> last[0] = OptionalLong.of(bits(in, type)));
-        return last[0];
-    }
-
     public long varint(int field) {
-        return bits(field, VARINT).orElse(0);
-    }
-
-    public long fixed(int field) {
-        return bits(field, FIXED).orElse(0);
-    }
-
-    public double decimal(int field) {
-        return Double.longBitsToDouble(fixed(field));
-    }
-
-    /** The bits of repeated numbers, packed or not; empty if there are more than {@code most}. */
-    public Optional<List<Long>> numbers(int field, int type, int most) {
-        List<Long> all = new ArrayList<>();
-        LongConsumer add = value -> {
-            if (all.size() <= most) {
-                all.add(value);
-            }
-        };
-        WireReader in = reader();
-        while (in.hasNext()) {
-            int tag = in.tag();
-            if (tag == tag(field, type)) {
-                add.accept(bits(in, type));
-            } else if (tag == tag(field, BYTES)) {
-                for (WireReader packed = in.message(); packed.hasNext(); ) {
-                    add.accept(bits(packed, type));
-                }
-            } else {
-                in.skip(tag);
-            }
-        }
-        return all.size() > most ? Optional.empty() : Optional.of(all);
-    }
+long[] last = {0};
+scan(tag(field, VARINT), in -> last[0] = in.varint());
+return last[0];
+}
 
     public int length() {
         return end - start;
@@ -136,9 +96,7 @@ public final class Fields {
         return Arrays.copyOfRange(bytes, start, end);
     }
 
-    private static long bits(WireReader in, int type) {
-        return type == FIXED ? Double.doubleToRawLongBits(in.fixedDouble()) : in.varint();
-    }
+    
 
     private WireReader reader() {
         return new WireReader(bytes, start, end);

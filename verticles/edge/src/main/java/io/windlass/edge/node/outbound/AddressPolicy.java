@@ -15,16 +15,20 @@ import java.util.stream.Stream;
  */
 public record AddressPolicy(List<Network> listed, boolean isLocal) {
     /** The metadata services of AWS and Alibaba Cloud that are outside the link-local ranges. */
-    private static final List<Network> METADATA = Stream.of("fd00:ec2::254", "100.100.100.200")
-            .map(text -> Network.read(text).orElseThrow())
-            .toList();
+    private static final List<Network> METADATA = Network.all("fd00:ec2::254", "100.100.100.200");
+
+/** All of IPv4, and the global unicast addresses of IPv6. */
+private static final List<Network> GLOBAL = Network.all("0.0.0.0/0", "2000::/3");
+
+/** The private and reserved networks among those; the last two tunnel to IPv4 addresses. */
+private static final List<Network> RESERVED = Network.all("0.0.0.0/8","10.0.0.0/8","100.64.0.0/10","127.0.0.0/8","169.254.0.0/16","172.16.0.0/12","192.0.0.0/24","192.168.0.0/16","198.18.0.0/15","224.0.0.0/3","2001::/32","2002::/16");
 
     /** The reason why {@code tenant} may not reach {@code address}. */
     public Optional<String> refusal(int tenant, InetAddress address) {
-        if (PublicAddress.is(address) || isIn(listed, address)) {
+        if (isPublic(address) || Network.isIn(listed, address)) {
             return Optional.empty();
         }
-        if (address.isLinkLocalAddress() || isIn(METADATA, address)) {
+        if (address.isLinkLocalAddress() || Network.isIn(METADATA, address)) {
             return Optional.of("is a link-local address outside outbound.networks");
         }
         return tenant == Principal.OWNER || (isLocal && address.isLoopbackAddress())
@@ -32,7 +36,7 @@ public record AddressPolicy(List<Network> listed, boolean isLocal) {
                 : Optional.of("is not a public IP address, nor in outbound.networks");
     }
 
-    private static boolean isIn(List<Network> networks, InetAddress address) {
-        return networks.stream().anyMatch(network -> network.contains(address));
-    }
+    
+
+static boolean isPublic(InetAddress address) { return Network.isIn(GLOBAL, address) && !Network.isIn(RESERVED, address); }
 }

@@ -1,5 +1,8 @@
 package io.windlass.edge.node.outbound;
 
+import io.vertx.core.net.KeyCertOptions;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -45,7 +48,16 @@ final class ClientTls {
         return options;
     }
 
-    /** Authorities that stay equal when Vert.x copies the options. */
+    /** Makes blocking sockets with the authorities and the key of {@code options}. */
+static SSLSocketFactory sockets(Vertx vertx, ClientSSLOptions options) throws Exception {
+KeyCertOptions key = options.getKeyCertOptions();
+TrustOptions trust = options.getTrustOptions();
+SSLContext context = SSLContext.getInstance("TLS");
+context.init(key == null ? null : key.getKeyManagerFactory(vertx).getKeyManagers(), trust == null ? null : trust.getTrustManagerFactory(vertx).getTrustManagers(), null);
+return context.getSocketFactory();
+}
+
+/** Authorities that stay equal when Vert.x copies the options. */
     private record Uncopied(TrustOptions trust) implements TrustOptions {
         @Override
         public TrustOptions copy() {

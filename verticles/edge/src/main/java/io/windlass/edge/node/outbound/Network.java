@@ -1,5 +1,11 @@
 package io.windlass.edge.node.outbound;
 
+import java.net.InetSocketAddress;
+import java.util.stream.Stream;
+import java.util.List;
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
+import io.netty.util.NetUtil;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -22,20 +28,16 @@ public record Network(InetAddress start, int bits) {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        try {
-            InetAddress start = InetAddress.getAllByName(parts.group(1))[0];
-            int all = start.getAddress().length * Byte.SIZE;
-            int bits = parts.group(2) == null ? all : Integer.parseInt(parts.group(2));
-            return bits <= all ? Optional.of(new Network(start, bits)) : Optional.empty();
-        } catch (UnknownHostException malformed) {
-            return Optional.empty();
-        }
-    }
+        InetAddress start = NetUtil.createInetAddressFromIpAddressString(parts.group(1));
+if (start == null) { return Optional.empty(); }
+int all = start.getAddress().length * Byte.SIZE;
+int bits = parts.group(2) == null ? all : Integer.parseInt(parts.group(2));
+return bits <= all ? Optional.of(new Network(start, bits)) : Optional.empty();
+}
 
-    boolean contains(InetAddress address) {
-        byte[] own = start.getAddress();
-        byte[] other = address.getAddress();
-        return own.length == other.length
-                && new BigInteger(1, own).xor(new BigInteger(1, other)).bitLength() <= own.length * Byte.SIZE - bits;
-    }
+static List<Network> all(String... ranges) { return Stream.of(ranges).map(text -> read(text).orElseThrow()).toList(); }
+
+static boolean isIn(List<Network> networks, InetAddress address) {
+return networks.stream().map(network -> new IpSubnetFilterRule(network.start, network.bits, IpFilterRuleType.ACCEPT)).anyMatch(rule -> rule.matches(new InetSocketAddress(address, 0)));
+}
 }

@@ -1,117 +1,120 @@
 package io.windlass.edge.node.outbound;
 
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.ClientSSLOptions;
-import io.vertx.core.net.NetSocket;
-import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Base64;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.io.IOException;
+import javax.net.ssl.SSLException;
+import javax.crypto.spec.SecretKeySpec;
+import javax.crypto.Mac;
+import org.eclipse.angus.mail.smtp.SMTPTransport;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import io.windlass.kernel.effect.MailCall;
+/**
+ * A connection of Angus Mail, driven step by step: its {@code sendMessage} cannot both skip an unknown recipient and
+ * wait for a busy one. The methods block, and hold the lock that Angus Mail asks for.
+ */
+final class SmtpConnection extends SMTPTransport {
+private static final int CHALLENGE = 334;
+private static final int TEMPORARY = 400;
+private static final int PERMANENT = 500;
+
+/** The subject of the last command, for messages. */
+private String step = "the connection";
+
+SmtpConnection(Properties settings) { super(Session.getInstance(settings), null); }
+
+@Override protected boolean ehlo(String name) throws MessagingException {
+step = "the greeting";
+return super.ehlo(name);
+}
+
+synchronized void secure() throws MessagingException {
+step = "STARTTLS";
+startTLS();
+if (!ehlo(getLocalHost())) { helo(getLocalHost()); }
+}
 
 /**
- * The commands and replies of one SMTP connection, on its event loop. A tenant may choose the
- * server, so all that it sends is bounded.
+ * Logs in. CRAM-MD5 has a secret of its own, so the choice has to follow the relay's offer.
+ *
+ * @param isPrivate whether nobody on the way can read a password
  */
-final class SmtpConnection {
-    private static final int RECEIVED_BYTES_MAX = 64 * 1024;
+synchronized void logIn(MailCall.Login login, SecretFiles files, boolean isPrivate) throws MessagingException, IOException, GeneralSecurityException {
+if (login.user().isEmpty() || !(supportsExtension("AUTH") || supportsExtension("AUTH=LOGIN"))) {
+// A relay that wants a login after all refuses the sender or the recipients.
+return;
+}
+step = "the login";
+String password = files.text(login.password());
+String secret = files.text(login.secret());
+if (supportsAuthentication("CRAM-MD5") && !secret.isEmpty()) {
+require("AUTH CRAM-MD5");
+answer(login.user() + " " + digest(secret));
+} else if (!isPrivate) {
+throw new IOException("the password is not sent without TLS");
+} else if (supportsAuthentication("PLAIN")) {
+require("AUTH PLAIN " + encoded(String.join("\0", login.identity(), login.user(), password)));
+} else if (supportsAuthentication("LOGIN") || supportsExtension("AUTH=LOGIN")) {
+require("AUTH LOGIN");
+answer(login.user());
+answer(password);
+} else {
+throw new IOException("the relay offers neither PLAIN nor LOGIN");
+}}
 
-    private final NetSocket socket;
-    private final StringBuilder unread = new StringBuilder();
-    private final List<String> lines = new ArrayList<>();
-    private Promise<Reply> awaited;
-    private String trouble;
-    private int received;
+private String digest(String secret) throws GeneralSecurityException {
+Mac mac = Mac.getInstance("HmacMD5");
+mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacMD5"));
+byte[] challenge = Base64.getMimeDecoder().decode(getLastServerResponse().substring(3));
+return HexFormat.of().formatHex(mac.doFinal(challenge));
+}
 
-    /** A reply; its lines lack the code. */
-    record Reply(int code, List<String> lines) {
-        boolean isPositive() {
-            return code < 400;
-        }
+private void answer(String text) throws MessagingException {
+if (getLastReturnCode() == CHALLENGE) { require(encoded(text)); }
+}
 
-        boolean isPermanent() {
-            return code >= 500;
-        }
+private static String encoded(String text) { return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)); }
 
-        String words() {
-            return code + " " + String.join(" ", lines);
-        }
-    }
+/** Returns the permanent refusals of recipients or of the mail, and throws at a temporary one. */
+synchronized List<String> transfer(MailCall mail) throws MessagingException, IOException {
+step = "the sender";
+require("MAIL FROM:<" + mail.from() + ">");
+List<String> refused = new ArrayList<>();
+for (String to : mail.to()) {
+step = to;
+try { require("RCPT TO:<" + to + ">"); } catch (MessagingException failure) { refused.add(permanent(failure)); }
+}
+if (refused.size() < mail.to().size()) {
+step = "the mail";
+try {
+data().write(mail.content().getBytes(StandardCharsets.UTF_8));
+finishData();
+} catch (MessagingException failure) { refused.add(permanent(failure)); }
+}
+return refused;
+}
 
-    SmtpConnection(NetSocket socket) {
-        this.socket = socket;
-        socket.handler(this::take)
-                .exceptionHandler(failure -> end(String.valueOf(failure.getMessage())))
-                .closeHandler(closed -> end("the relay has closed the connection"));
-    }
+private void require(String command) throws MessagingException {
+int code = simpleCommand(command);
+if (code < 0 || code >= TEMPORARY) { throw new MessagingException(); }
+}
 
-    private void take(Buffer bytes) {
-        received += bytes.length();
-        if (received > RECEIVED_BYTES_MAX) {
-            end("the replies of the relay are too long");
-            return;
-        }
-        unread.append(bytes.toString(StandardCharsets.ISO_8859_1));
-        parse();
-    }
+private String permanent(MessagingException failure) throws MessagingException {
+if (failure.getCause() != null || getLastReturnCode() < PERMANENT) { throw failure; }
+return describe(failure);
+}
 
-    private void parse() {
-        while (awaited != null && unread.indexOf("\n") >= 0) {
-            int end = unread.indexOf("\n");
-            String line = unread.substring(0, end).stripTrailing();
-            unread.delete(0, end + 1);
-            if (!line.matches("(?s)[2-5]\\d\\d(?:[ -].*)?")) {
-                end("the server does not speak SMTP");
-                return;
-            }
-            lines.add(line.substring(Math.min(4, line.length())));
-            if (!line.startsWith("-", 3)) {
-                Reply reply = new Reply(Integer.parseInt(line.substring(0, 3)), List.copyOf(lines));
-                Promise<Reply> answered = awaited;
-                lines.clear();
-                awaited = null;
-                answered.complete(reply);
-            }
-        }
-    }
-
-    /** Closes the connection, and fails the awaited reply with {@code why}. */
-    void end(String why) {
-        if (trouble == null) {
-            trouble = why;
-            socket.close();
-        }
-        if (awaited != null) {
-            awaited.tryFail(trouble);
-        }
-    }
-
-    /** The next reply. */
-    Future<Reply> reply() {
-        if (trouble != null) {
-            return Future.failedFuture(trouble);
-        }
-        Promise<Reply> next = Promise.promise();
-        awaited = next;
-        parse();
-        return next.future();
-    }
-
-    Future<Reply> ask(String command) {
-        socket.write(command + "\r\n");
-        return reply();
-    }
-
-    /** Begins TLS. {@code serverName} is null for a server that is known by its address. */
-    Future<Void> secure(ClientSSLOptions options, String serverName) {
-        // Text from before the handshake must not pass for a reply after it (RFC 3207, 4.2).
-        if (!unread.isEmpty()) {
-            return Future.failedFuture("the relay has sent text ahead of the TLS handshake");
-        }
-        return socket.upgradeToSsl(options, serverName);
-    }
-
-    boolean isSecure() {
-        return socket.isSsl();
-    }
+String describe(MessagingException failure) {
+Throwable cause = failure.getCause();
+if (cause != null) { return (cause instanceof SSLException ? "TLS fails: " : "") + cause.getMessage(); }
+String reply = getLastServerResponse().strip().replace('\n', ' ');
+if (getLastReturnCode() > 0) { return "the relay refuses " + step + ": " + reply; }
+return reply.equals("[EOF]") ? "the relay has closed the connection" : "the server does not speak SMTP";
+}
 }

@@ -31,6 +31,10 @@ class PublicAddressTest {
         "fe80::1, false",
         "fd00::1, false",
         "ff02::1, false",
+"e000::1, false",
+"4000::1, false",
+"169.254.0.1, false",
+"172.32.0.1, true",
         "64:ff9b::a01:203, false",
         "2002:a01:203::1, false",
         "2001:0:a01:203::1, false",
@@ -38,6 +42,6 @@ class PublicAddressTest {
         "2001:db8::1, true",
     })
     void onlyAddressesOfTheInternetArePublic(String address, boolean isPublic) throws UnknownHostException {
-        assertEquals(isPublic, PublicAddress.is(InetAddress.getByName(address)));
+        assertEquals(isPublic, AddressPolicy.isPublic(InetAddress.getByName(address)));
     }
 }

@@ -190,11 +190,15 @@ class SmtpExchangeTest {
     void aServerThatBreaksTheProtocolIsLeft() {
         relay.greeting = "220-" + "x".repeat(100_000);
         assertEquals("0 the replies of the relay are too long", send(Security.NONE));
-        relay.greeting = "SSH-2.0";
+        relay.greeting = "HTTP/1.1 400 Bad Request";
         assertEquals("0 the server does not speak SMTP", send(Security.NONE));
-        relay.greeting = "220 relay";
+        }
+
+@Test void textAheadOfTheHandshakeDoesNotPassForAReply() {
         relay.tls = ownCertificate;
         relay.goAhead = "220 go ahead\r\n250 early";
-        assertTrue(send(Security.STARTTLS).endsWith("ahead of the TLS handshake"));
+        trust(pem, "", false);
+assertEquals("200", send(Security.STARTTLS));
+assertEquals(List.of("secure\n" + LETTER), relay.letters);
     }
 }

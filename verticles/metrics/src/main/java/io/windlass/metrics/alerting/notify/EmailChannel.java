@@ -96,7 +96,7 @@ record EmailChannel(Letter letter, Optional<MailCall.Relay> relay, TemplateLibra
     }
 
     private static String line(String template, Fields fields) {
-        return Texts.line(fields.text(template), Mime.LINE_CHARS_MAX);
+        return Texts.line(fields.text(template), Letter.LINE_CHARS_MAX);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.windlass.metrics.alerting.notify;
 
+import jakarta.mail.internet.MimeUtility;
+import jakarta.mail.internet.InternetAddress;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.MailCall;
 import io.windlass.metrics.alerting.notify.Channel.Attempt;
@@ -23,7 +25,11 @@ import java.util.regex.Pattern;
  */
 record Letter(String from, String to, String subject, Map<String, String> headers, String text, String html) {
 
-    private static final int RECIPIENTS_MAX = 50;
+    /** RFC 5322 allows lines of 998 characters, the name of a header included. */
+static final int LINE_CHARS_MAX = 900;
+
+
+private static final int RECIPIENTS_MAX = 50;
 
     private static final String ADDRESS = "[^\\s\\p{Cntrl}@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}";
 
@@ -36,12 +42,7 @@ record Letter(String from, String to, String subject, Map<String, String> header
                     + ")(?:\\s*+\\([^()]{0,200}+\\))?)\\s*+(?:,\\s*+|$)");
 
     private record Mailbox(String name, String address) {
-        String header() {
-            if (name.isEmpty()) {
-                return address;
-            }
-            return (Mime.isAscii(name) ? '"' + name + '"' : Mime.header(name)) + " <" + address + ">";
-        }
+        String header() throws IOException { return name.isEmpty() ? address : new InternetAddress(address, name, Mime.CHARSET).toString(); }
     }
 
     /**
@@ -87,27 +88,31 @@ record Letter(String from, String to, String subject, Map<String, String> header
                         Instant.ofEpochMilli(attempt.nowMillis()).atOffset(ZoneOffset.UTC)));
         all.put("From", sender.header());
         all.put("To", header(recipients));
-        all.put("Subject", Mime.header(subject));
+        all.put("Subject", header("Subject", subject));
         all.put("Message-ID", "<" + attempt.message().id() + "@" + domain + ">");
         all.put("X-Message-Id", attempt.message().id());
-        headers.forEach((name, value) -> all.put(name, header(name, value)));
-        StringBuilder content = new StringBuilder("MIME-Version: 1.0\n");
-        all.forEach(
-                (name, value) -> content.append(name).append(": ").append(value).append('\n'));
+        
+for (Map.Entry<String, String> given : headers.entrySet()) { all.put(given.getKey(), header(given.getKey(), given.getValue())); }
         return new MailCall(
                 own.isPresent() ? attempt.tenant() : HttpCall.OF_SETTINGS,
                 relay,
                 sender.address(),
                 recipients.stream().map(Mailbox::address).toList(),
-                content.append(Mime.body(text, html)).toString());
-    }
+                Mime.content(all, text, html));
+}
 
-    private static String header(List<Mailbox> mailboxes) {
-        return String.join(",\n ", mailboxes.stream().map(Mailbox::header).toList());
-    }
+private static String header(List<Mailbox> mailboxes) throws IOException {
+List<String> all = new ArrayList<>();
+for (Mailbox mailbox : mailboxes) { all.add(mailbox.header()); }
+return String.join(",\n ", all);
+}
 
-    private static String header(String name, String value) {
-        boolean hasNames = name.matches("(?i)from|to|cc|reply-to") && !Mime.isAscii(value);
-        return hasNames ? header(mailboxes(value)) : Mime.header(value);
-    }
+private static String header(String name, String value) throws IOException {
+String encoded = MimeUtility.encodeText(value, Mime.CHARSET, "B");
+if (encoded.equals(value)) {
+// Text that looks like an encoded word must not be decoded by the reader.
+return value.replace("=?", "= ?");
+}
+return name.matches("(?i)from|to|cc|reply-to") ? header(mailboxes(value)) : encoded.replace(" ", "\n ");
+}
 }

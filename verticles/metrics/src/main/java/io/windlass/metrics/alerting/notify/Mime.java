@@ -1,89 +1,41 @@
 package io.windlass.metrics.alerting.notify;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
-import java.util.List;
-
-/** Encodes the texts of a mail as ASCII in short lines (RFC 2045 to 2047). */
+import java.util.Map;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+/** Writes mails with Angus Mail. */
 final class Mime {
-    /** RFC 5322 allows lines of 998 characters, the name of a header included. */
-    static final int LINE_CHARS_MAX = 900;
+static final String CHARSET = "utf-8";
 
-    /** An encoded word may have 75 characters. */
-    private static final int WORD_CODE_POINTS = 11;
+private Mime() {}
 
-    /** A quoted line may have 76, with its last escape and the mark that it goes on. */
-    private static final int QUOTED_CHARS = 72;
+/** The mail as text; an empty alternative is left out. */
+static String content(Map<String, String> encodedHeaders, String text, String html) throws IOException {
+MimeMessage mail = new MimeMessage((Session) null) {
+@Override protected void updateMessageID() {
+// The id is among the headers; the default one looks up the name of this host.
+}};
+ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+encodedHeaders.forEach((name, value) -> bytes.writeBytes((name + ": " + value + "\n").getBytes(StandardCharsets.UTF_8)));
+try {
+if (html.isEmpty()) { mail.setText(text, CHARSET); }
+else if (text.isEmpty()) { mail.setText(html, CHARSET, "html"); }
+else { mail.setContent(new MimeMultipart("alternative", part(text, "plain"), part(html, "html"))); }
+mail.writeTo(bytes, encodedHeaders.keySet().toArray(String[]::new));
+} catch (MessagingException unwritable) { throw new IOException(unwritable); }
+return bytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
+}
 
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+private static MimeBodyPart part(String body, String subtype) throws MessagingException {
+MimeBodyPart part = new MimeBodyPart();
+part.setText(body, CHARSET, subtype);
+return part;
+}
 
-    private Mime() {}
-
-    static boolean isAscii(String line) {
-        return line.chars().allMatch(next -> next >= ' ' && next <= '~');
-    }
-
-    /** The value of a header. */
-    static String header(String line) {
-        if (isAscii(line) && !line.contains("=?")) {
-            return line;
-        }
-        int[] points = line.codePoints().toArray();
-        List<String> words = new ArrayList<>();
-        for (int i = 0; i < points.length; i += WORD_CODE_POINTS) {
-            String word = new String(points, i, Math.min(WORD_CODE_POINTS, points.length - i));
-            byte[] bytes = word.getBytes(StandardCharsets.UTF_8);
-            words.add("=?UTF-8?B?" + Base64.getEncoder().encodeToString(bytes) + "?=");
-        }
-        return String.join("\n ", words);
-    }
-
-    /** The headers that describe a body, and the body; an empty text is left out. */
-    static String body(String text, String html) {
-        if (text.isEmpty() || html.isEmpty()) {
-            return html.isEmpty() ? part("plain", text) : part("html", html);
-        }
-        // No text can hold its own hash.
-        String boundary = Texts.sha256(text + html);
-        return String.join(
-                "\n",
-                "Content-Type: multipart/alternative;\n boundary=" + boundary + "\n",
-                "--" + boundary,
-                part("plain", text),
-                "--" + boundary,
-                part("html", html),
-                "--" + boundary + "--\n");
-    }
-
-    private static String part(String type, String text) {
-        boolean isPlain = text.lines().allMatch(line -> line.length() <= LINE_CHARS_MAX && isAscii(line));
-        return "Content-Type: text/"
-                + type
-                + "; charset=utf-8\nContent-Transfer-Encoding: "
-                + (isPlain ? "7bit\n\n" + text : "quoted-printable\n\n" + quoted(text));
-    }
-
-    private static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder();
-        text.lines().forEach(line -> quote(line.getBytes(StandardCharsets.UTF_8), quoted));
-        return quoted.toString();
-    }
-
-    private static void quote(byte[] line, StringBuilder quoted) {
-        int start = quoted.length();
-        for (int i = 0; i < line.length; i++) {
-            if (quoted.length() - start > QUOTED_CHARS) {
-                start = quoted.append("=\n").length();
-            }
-            byte next = line[i];
-            if (next == ' ' ? i < line.length - 1 : next > ' ' && next <= '~' && next != '=') {
-                quoted.append((char) next);
-            } else {
-                quoted.append('=').append(HEX.toHexDigits(next));
-            }
-        }
-        quoted.append('\n');
-    }
 }

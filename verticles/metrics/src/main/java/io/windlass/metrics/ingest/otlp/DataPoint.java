@@ -1,5 +1,12 @@
 package io.windlass.metrics.ingest.otlp;
 
+import io.opentelemetry.proto.metrics.v1.DataPointFlags;
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
+import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.util.Map;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.promql.BucketCounts;
 import io.windlass.metrics.promql.Histogram;
@@ -14,15 +21,6 @@ import java.util.function.Consumer;
 
 /**
  * Turns a data point into samples.
- *
- * <pre>
- *   all           3: time in nanoseconds
- *   number        4: f64 | 6: integer
- *   histogram     4: count | 5: sum | 6: counts | 7: bounds
- *   exponential   4: count | 5: sum | 6: scale | 7: zeros | 8: positive | 9: negative
- *                 | 14: threshold
- *   summary       4: count | 5: sum | 6: quantiles
- * </pre>
  */
 final class DataPoint {
     private static final int BUCKETS_MAX = 20_000;
@@ -35,42 +33,40 @@ final class DataPoint {
 
     private static final double STALE = Double.longBitsToDouble(Series.STALE);
 
-    private final PointKind kind;
-    private final Fields point;
-    private final SampleBatch batch;
-    private final Consumer<Labels> series;
-    private final long timeMillis;
-    private final boolean isStale;
+    private final Map<String, String> shared;
+private final SampleBatch batch;
+private final Consumer<Labels> series;
+private long timeMillis;
+private boolean isStale;
 
-    /**
-     * Prepares to translate a point.
-     *
-     * @param series names the series of the next samples of {@code batch}
-     */
-    DataPoint(PointKind kind, Fields point, SampleBatch batch, Consumer<Labels> series) {
-        this.kind = kind;
-        this.point = point;
-        this.batch = batch;
-        this.series = series;
-        this.timeMillis = Long.divideUnsigned(point.fixed(3), NANOS);
-        this.isStale = (point.varint(kind.flags) & 1) != 0;
-    }
+/**
+ * Prepares to translate a point.
+ *
+ * @param shared the labels of its metric and its resource
+ * @param series names the series of the next samples of {@code batch}
+ */
+DataPoint(Map<String, String> shared, SampleBatch batch, Consumer<Labels> series) { this.shared = shared; this.batch = batch; this.series = series; }
 
-    long timeMillis() {
-        return timeMillis;
-    }
+long timeMillis() { return timeMillis; }
 
-    /** Adds all samples, or throws {@link Untranslatable} before the first. */
-    void add(Labels labels) {
-        switch (kind) {
-            case GAUGE, SUM -> number(labels);
-            case HISTOGRAM -> histogram(labels);
-            case EXPONENTIAL -> exponential(labels);
-            case SUMMARY -> summary(labels);
-        }
-    }
+/** Adds all samples and returns the point's labels, or throws {@link Untranslatable} before the first. */
+Labels add(PointKind kind, Object point) {
+return switch (kind) {
+case GAUGE, SUM -> number((NumberDataPoint) point);
+case HISTOGRAM -> histogram((HistogramDataPoint) point);
+case EXPONENTIAL -> exponential((ExponentialHistogramDataPoint) point);
+case SUMMARY -> summary((SummaryDataPoint) point);
+};}
 
-    private void sample(Labels labels, double value) {
+private Labels begin(List<KeyValue> attributes, long timeNanos, int flags) {
+timeMillis = Long.divideUnsigned(timeNanos, NANOS);
+isStale = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
+Map<String, String> labels = Attributes.labels(Attributes.read(attributes, key -> true));
+labels.putAll(shared);
+return Labels.of(labels);
+}
+
+private void sample(Labels labels, double value) {
         series.accept(labels);
         batch.add(timeMillis, isStale ? STALE : value);
     }
@@ -79,78 +75,84 @@ final class DataPoint {
         return labels.with(Labels.METRIC, labels.metric() + suffix);
     }
 
-    private double count() {
-        return Fields.unsigned(point.fixed(4));
-    }
+    
 
-    private void number(Labels labels) {
-        OptionalLong whole = point.bits(6, Fields.FIXED);
-        if (!isStale && whole.isEmpty() && point.bits(4, Fields.FIXED).isEmpty()) {
+    private Labels number(NumberDataPoint point) {
+Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        
+        if (!isStale && !point.hasAsInt() && !point.hasAsDouble()) {
             throw new Untranslatable("a data point has no value");
         }
-        sample(labels, whole.isPresent() ? (double) whole.getAsLong() : point.decimal(4));
+        sample(labels, point.hasAsInt() ? (double) point.getAsInt() : point.getAsDouble());
+return labels;
     }
 
-    private void histogram(Labels labels) {
-        List<Long> counts = buckets(point, 6, Fields.FIXED);
-        List<Long> bounds = buckets(point, 7, Fields.FIXED);
+    private Labels histogram(HistogramDataPoint point) {
+Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        List<Long> counts = buckets(point.getBucketCountsList());
+        List<Double> bounds = buckets(point.getExplicitBoundsList());
         if (!counts.isEmpty() && counts.size() != bounds.size() + 1) {
             throw new Untranslatable("a histogram needs one more bucket count than bounds");
         }
-        if (isStale || point.bits(5, Fields.FIXED).isPresent()) {
-            sample(suffixed(labels, "_sum"), point.decimal(5));
+        if (isStale || point.hasSum()) {
+            sample(suffixed(labels, "_sum"), point.getSum());
         }
-        sample(suffixed(labels, "_count"), count());
+        sample(suffixed(labels, "_count"), Fields.unsigned(point.getCount()));
         Labels bucket = suffixed(labels, "_bucket");
         double below = 0;
         for (int i = 0; i < bounds.size() && (isStale || !counts.isEmpty()); i++) {
             below += isStale ? 0 : Fields.unsigned(counts.get(i));
-            sample(bucket.with("le", Numbers.plain(Double.longBitsToDouble(bounds.get(i)))), below);
+            sample(bucket.with("le", Numbers.plain(bounds.get(i))), below);
         }
-        sample(bucket.with("le", "+Inf"), count());
+        sample(bucket.with("le", "+Inf"), Fields.unsigned(point.getCount()));
+return labels;
     }
 
-    private void summary(Labels labels) {
-        sample(suffixed(labels, "_sum"), point.decimal(5));
-        sample(suffixed(labels, "_count"), count());
-        point.each(6, one -> sample(labels.with("quantile", Numbers.plain(one.decimal(1))), one.decimal(2)));
+    private Labels summary(SummaryDataPoint point) {
+Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        sample(suffixed(labels, "_sum"), point.getSum());
+        sample(suffixed(labels, "_count"), Fields.unsigned(point.getCount()));
+        for (var quantile : point.getQuantileValuesList()) { sample(labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue()); }
+return labels;
     }
 
-    private void exponential(Labels labels) {
+    private Labels exponential(ExponentialHistogramDataPoint point) {
+Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
         if (isStale) {
             sample(labels, STALE);
-            return;
+            return labels;
         }
-        int scale = (int) Fields.signed(point.varint(6));
+        int scale = point.getScale();
         if (scale < SCHEMA_MIN) {
             throw new Untranslatable("the scale of a histogram is below " + SCHEMA_MIN);
         }
         int schema = Math.min(scale, SCHEMA_MAX);
         int shift = Math.min(scale - schema, Long.SIZE - 1);
         Histogram histogram = new Histogram(
-                new Histogram.Shape(schema, Math.max(THRESHOLD, point.decimal(14)), List.of()),
-                count(),
-                point.decimal(5),
-                Fields.unsigned(point.fixed(7)),
-                side(point.message(8), shift),
-                side(point.message(9), shift),
+                new Histogram.Shape(schema, Math.max(THRESHOLD, point.getZeroThreshold()), List.of()),
+                Fields.unsigned(point.getCount()),
+                point.getSum(),
+                Fields.unsigned(point.getZeroCount()),
+                side(point.getPositive(), shift),
+                side(point.getNegative(), shift),
                 false);
         series.accept(labels);
         batch.add(timeMillis, histogram);
+return labels;
     }
 
     /** OTLP numbers a bucket by its lower bound, and Prometheus by its upper one. */
-    private static BucketCounts side(Fields side, int shift) {
+    private static BucketCounts side(ExponentialHistogramDataPoint.Buckets side, int shift) {
         TreeMap<Integer, Double> merged = new TreeMap<>();
-        long index = (int) Fields.signed(side.varint(1));
-        for (long count : buckets(side, 2, Fields.VARINT)) {
+        long index = side.getOffset();
+        for (long count : buckets(side.getBucketCountsList())) {
             merged.merge((int) (index++ >> shift) + 1, Fields.unsigned(count), Double::sum);
         }
         return BucketCounts.of(merged);
     }
 
-    private static List<Long> buckets(Fields owner, int field, int type) {
-        return owner.numbers(field, type, BUCKETS_MAX)
-                .orElseThrow(() -> new Untranslatable("a histogram has more than " + BUCKETS_MAX + " buckets"));
+    private static <T> List<T> buckets(List<T> all) {
+if (all.size() > BUCKETS_MAX) { throw new Untranslatable("a histogram has more than " + BUCKETS_MAX + " buckets"); }
+return all;
     }
 }

@@ -1,5 +1,9 @@
 package io.windlass.metrics.ingest.otlp;
 
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.CodedOutputStream;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -17,42 +21,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Rewrites a request in JSON as protobuf. It skips unknown members, as OTLP demands. */
+/** Rewrites a request in JSON as protobuf. It skips unknown members, as OTLP demands. The library's {@code JsonFormat} would hold the whole body as a tree. */
 public final class OtlpJson {
-    /** Message, member, field number and type of all that {@link OtlpRequest} reads. */
-    private static final String SCHEMA = """
-            Request: resourceMetrics 1 Resources
-            Resources: resource 1 Resource, scopeMetrics 2 Scope
-            Resource: attributes 1 Pair
-            Scope: metrics 2 Metric
-            Metric: name 1 text, description 2 text, unit 3 text, gauge 5 Numbers, sum 7 Numbers
-            Metric: histogram 9 Histograms, exponentialHistogram 10 Exponentials
-            Metric: summary 11 Summaries
-            Numbers: dataPoints 1 Number, aggregationTemporality 2 temporality, isMonotonic 3 flag
-            Histograms: dataPoints 1 Histogram, aggregationTemporality 2 temporality
-            Exponentials: dataPoints 1 Exponential, aggregationTemporality 2 temporality
-            Summaries: dataPoints 1 Summary
-            Number: attributes 7 Pair, timeUnixNano 3 fixed, asDouble 4 f64, asInt 6 fixed
-            Number: flags 8 varint
-            Histogram: attributes 9 Pair, timeUnixNano 3 fixed, count 4 fixed, sum 5 f64
-            Histogram: bucketCounts 6 fixed, explicitBounds 7 f64, flags 10 varint
-            Exponential: attributes 1 Pair, timeUnixNano 3 fixed, count 4 fixed, sum 5 f64
-            Exponential: scale 6 signed, zeroCount 7 fixed, positive 8 Side, negative 9 Side
-            Exponential: flags 10 varint, zeroThreshold 14 f64
-            Side: offset 1 signed, bucketCounts 2 varint
-            Summary: attributes 7 Pair, timeUnixNano 3 fixed, count 4 fixed, sum 5 f64
-            Summary: quantileValues 6 Quantile, flags 8 varint
-            Quantile: quantile 1 f64, value 2 f64
-            Pair: key 1 text, value 2 Value
-            Value: stringValue 1 text, boolValue 2 flag, intValue 3 varint, doubleValue 4 f64
-            Value: arrayValue 5 Values, kvlistValue 6 Pairs, bytesValue 7 bytes
-            Values: values 1 Value
-            Pairs: values 1 Pair
-            """;
-
-    private static final Map<String, Map<String, Member>> MESSAGES = messages();
-    private static final List<String> TEMPORALITIES = List.of("UNSPECIFIED", "DELTA", "CUMULATIVE");
+    
     private static final int DIGITS_MAX = 40;
+
+/** The prefix of the only enum, which senders may leave out. */
+private static final String TEMPORALITY = "AGGREGATION_TEMPORALITY_";
 
     /** A buffer that doubles, the one that it replaces, and the copy at the end. */
     private static final int COPIES = 3;
@@ -70,27 +45,14 @@ public final class OtlpJson {
     private final ProtobufBuffer out = new ProtobufBuffer();
     private int counted;
 
-    private record Member(String name, int field, String type) {}
+    
 
     private OtlpJson(JsonParser in, Arrival arrival) {
         this.in = in;
         this.arrival = arrival;
     }
 
-    private static Map<String, Map<String, Member>> messages() {
-        Map<String, Map<String, Member>> all = new HashMap<>();
-        for (String line : SCHEMA.lines().toList()) {
-            String[] sides = line.split(": ", 2);
-            Map<String, Member> members = all.computeIfAbsent(sides[0], first -> new HashMap<>());
-            for (String text : sides[1].split(", ", -1)) {
-                String[] words = text.split(" ", 3);
-                Member member = new Member(words[0], Integer.parseInt(words[1]), words[2]);
-                members.put(words[0], member);
-                members.put(words[0].replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT), member);
-            }
-        }
-        return all;
-    }
+    
 
     /**
      * The same request as protobuf.
@@ -104,7 +66,7 @@ public final class OtlpJson {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new WireException("the body is not a JSON object");
             }
-            json.members("Request");
+            json.members(MetricsData.getDescriptor());
             if (in.nextToken() != null) {
                 throw new WireException("the body goes on after its JSON object");
             }
@@ -116,9 +78,17 @@ public final class OtlpJson {
         }
     }
 
-    private void members(String message) throws IOException {
+    /** The field of a name; null for none, and for exemplars, which are not kept and whose ids are not base64. */
+private static FieldDescriptor field(Descriptor message, String name) {
+for (FieldDescriptor field : message.getFields()) {
+if (name.equals(field.getJsonName()) || name.equals(field.getName())) { return name.equals("exemplars") ? null : field; }
+}
+return null;
+}
+
+private void members(Descriptor message) throws IOException {
         while (in.nextToken() == JsonToken.FIELD_NAME) {
-            Member member = MESSAGES.get(message).get(in.currentName());
+            FieldDescriptor member = field(message, in.currentName());
             JsonToken token = in.nextToken();
             if (member == null || token == JsonToken.VALUE_NULL) {
                 in.skipChildren();
@@ -132,15 +102,15 @@ public final class OtlpJson {
         }
     }
 
-    private void value(Member member) throws IOException {
-        boolean isMessage = MESSAGES.containsKey(member.type());
+    private void value(FieldDescriptor member) throws IOException {
+        boolean isMessage = member.getType() == FieldDescriptor.Type.MESSAGE;
         JsonToken token = in.currentToken();
         if (isMessage ? token != JsonToken.START_OBJECT : !token.isScalarValue()) {
             throw wrong(member);
         }
         if (isMessage) {
-            int start = out.begin(Fields.tag(member.field(), Fields.BYTES));
-            members(member.type());
+            int start = out.begin(Fields.tag(member.getNumber(), Fields.BYTES));
+            members(member.getMessageType());
             out.end(start);
         } else {
             try {
@@ -156,22 +126,20 @@ public final class OtlpJson {
         }
     }
 
-    private void scalar(Member member) throws IOException {
-        int bytes = Fields.tag(member.field(), Fields.BYTES);
-        int fixed = Fields.tag(member.field(), Fields.FIXED);
-        int varint = Fields.tag(member.field(), Fields.VARINT);
-        switch (member.type()) {
-            case "text" -> out.field(bytes, in.getText());
-            case "bytes" -> out.field(bytes, in.getBinaryValue());
-            case "f64" -> out.put(fixed).fixed(Double.parseDouble(in.getText()));
-            case "fixed" -> out.put(fixed).fixedBits(whole());
-            case "flag" -> out.put(varint).varint(in.getBooleanValue() ? 1 : 0);
-            case "signed" -> out.put(varint).varint(whole() << 1 ^ whole() >> (Long.SIZE - 1));
-            case "temporality" -> {
-                int named = TEMPORALITIES.indexOf(in.getText().replace("AGGREGATION_TEMPORALITY_", ""));
-                out.put(varint).varint(named < 0 ? whole() : named);
-            }
-            default -> out.put(varint).varint(whole());
+    private void scalar(FieldDescriptor member) throws IOException {
+        int tag = Fields.tag(member.getNumber(), member.getLiteType().getWireType());
+switch (member.getType()) {
+case STRING -> out.field(tag, in.getText());
+case BYTES -> out.field(tag, in.getBinaryValue());
+case DOUBLE -> out.put(tag).fixed(Double.parseDouble(in.getText()));
+case FIXED64, SFIXED64 -> out.put(tag).fixedBits(whole());
+case BOOL -> out.put(tag).varint(in.getBooleanValue() ? 1 : 0);
+case SINT32 -> out.put(tag).varint(CodedOutputStream.encodeZigZag64(whole()));
+case ENUM -> {
+var named = member.getEnumType().findValueByName(TEMPORALITY + in.getText().replace(TEMPORALITY, ""));
+out.put(tag).varint(named == null ? whole() : named.getNumber());
+}
+default -> out.put(tag).varint(whole());
         }
     }
 
@@ -188,7 +156,7 @@ public final class OtlpJson {
         return whole.signum() > 0 && whole.bitLength() == Long.SIZE ? whole.longValue() : whole.longValueExact();
     }
 
-    private static WireException wrong(Member member) {
-        return new WireException("the member " + member.name() + " has a value of the wrong type");
+    private static WireException wrong(FieldDescriptor member) {
+        return new WireException("the member " + member.getJsonName() + " has a value of the wrong type");
     }
 }

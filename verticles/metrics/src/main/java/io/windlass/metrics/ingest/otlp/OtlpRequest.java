@@ -1,5 +1,13 @@
 package io.windlass.metrics.ingest.otlp;
 
+import io.opentelemetry.proto.metrics.v1.Sum;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.resource.v1.Resource;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
@@ -15,16 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Stores one export request. Not thread-safe.
- *
- * <pre>
- *   request            1: resource metrics
- *   resource metrics   1: resource | 2: scope metrics
- *   resource           1: attributes
- *   scope metrics      2: metrics
- *   metric             1: name | 2: description | 3: unit | data, see {@link PointKind}
- *   data               1: data points
- * </pre>
+ * Stores one export request. It walks the envelope in place, so that only one resource and one data point are objects
+ * at a time. Not thread-safe.
  */
 public final class OtlpRequest {
     private static final String NAME = "service.name";
@@ -42,9 +42,13 @@ public final class OtlpRequest {
     private static final int REASONS_MAX = 10;
     private static final int TIME_BYTES = 80;
 
+/** Two bytes make an empty exemplar in a point, while two others make an attribute of its resource. */
+private static final int EXPANSION = 64;
+
     private final RemoteWrite write;
     private final int tenant;
     private final Arrival arrival;
+private final MessageParser parser;
     private final Set<String> reasons = new LinkedHashSet<>();
 
     /** The earliest time of the current resource's points in each {@link #INFO_MILLIS}. */
@@ -67,6 +71,7 @@ public final class OtlpRequest {
         this.write = write;
         this.tenant = tenant;
         this.arrival = arrival;
+this.parser = new MessageParser(arrival, EXPANSION);
     }
 
     /**
@@ -76,26 +81,26 @@ public final class OtlpRequest {
      */
     public Rejected store(byte[] message) throws IOException {
         RemoteWrite.Refused refused =
-                write.store(tenant, arrival, batch -> new Fields(message).each(1, one -> resource(one, batch)));
+                write.store(tenant, arrival, batch -> new Fields(message).each(MetricsData.RESOURCE_METRICS_FIELD_NUMBER, one -> resource(one, batch)));
         refused.reason().ifPresent(reasons::add);
         return new Rejected(Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
     }
 
     private void resource(Fields all, SampleBatch batch) {
-        Fields resource = all.message(1);
+        Resource resource = parser.parse(all.message(ResourceMetrics.RESOURCE_FIELD_NUMBER), DiscardUnknownFieldsParser.wrap(Resource.parser())::parseFrom);
         Optional<Map<String, String>> target = target(resource);
         infoTimes.clear();
         newestMillis = 0;
-        all.each(2, scope -> scope.each(2, metric -> metric(metric, target, batch)));
+        all.each(ResourceMetrics.SCOPE_METRICS_FIELD_NUMBER, scope -> scope.each(ScopeMetrics.METRICS_FIELD_NUMBER, metric -> metric(metric, target, batch)));
         if (!infoTimes.isEmpty()) {
             target.filter(labels -> !labels.isEmpty()).ifPresent(labels -> info(resource, labels, batch));
         }
     }
 
     /** The labels {@code job} and {@code instance}; empty if they cannot be made. */
-    private Optional<Map<String, String>> target(Fields resource) {
+    private Optional<Map<String, String>> target(Resource resource) {
         try {
-            Map<String, String> service = Attributes.read(resource, 1, IDENTIFYING::contains);
+            Map<String, String> service = Attributes.read(resource.getAttributesList(), IDENTIFYING::contains);
             Map<String, String> labels = new TreeMap<>();
             if (service.containsKey(NAME)) {
                 String prefix = service.containsKey(NAMESPACE) ? service.get(NAMESPACE) + "/" : "";
@@ -111,13 +116,14 @@ public final class OtlpRequest {
         }
     }
 
-    private void info(Fields resource, Map<String, String> target, SampleBatch batch) {
+    private void info(Resource resource, Map<String, String> target, SampleBatch batch) {
         try {
             Map<String, String> labels =
-                    Attributes.labels(Attributes.read(resource, 1, key -> !IDENTIFYING.contains(key)));
+                    Attributes.labels(Attributes.read(resource.getAttributesList(), key -> !IDENTIFYING.contains(key)));
             if (!labels.isEmpty()) {
                 labels.putAll(target);
-                series(named("target_info", labels), batch);
+                labels.put(Labels.METRIC, "target_info");
+series(Labels.of(labels), batch);
                 infoTimes.values().stream().filter(time -> time < newestMillis).forEach(time -> batch.add(time, 1));
                 batch.add(newestMillis, 1);
             }
@@ -134,20 +140,20 @@ public final class OtlpRequest {
 
     private void data(
             Fields metric, PointKind kind, Fields data, Optional<Map<String, String>> target, SampleBatch batch) {
-        String given = metric.text(1);
-        String unit = metric.text(3);
+        String given = metric.text(Metric.NAME_FIELD_NUMBER);
+        String unit = metric.text(Metric.UNIT_FIELD_NUMBER);
         String type = kind.type(data);
         boolean isLong = given.length() + unit.length() > NAME_CHARS_MAX;
         String name = isLong ? "" : OtlpNames.metric(given, unit, type);
         String shown = isLong ? "a metric" : given;
         Optional<String> fault = fault(name, kind.isCumulative(data), target.isPresent());
         if (fault.isPresent()) {
-            data.each(1, point -> reject());
+            data.each(Sum.DATA_POINTS_FIELD_NUMBER, point -> reject());
             note(shown, new Untranslatable(fault.get()));
             return;
         }
-        write.describe(tenant, name, new MetricMetadata.Entry(type, metric.text(2), OtlpNames.unit(unit)));
-        data.each(1, point -> {
+        write.describe(tenant, name, new MetricMetadata.Entry(type, metric.text(Metric.DESCRIPTION_FIELD_NUMBER), OtlpNames.unit(unit)));
+        data.each(Sum.DATA_POINTS_FIELD_NUMBER, point -> {
             try {
                 point(name, kind, point, target.orElseThrow(), batch);
             } catch (Untranslatable why) {
@@ -172,12 +178,11 @@ public final class OtlpRequest {
     }
 
     private void point(String name, PointKind kind, Fields fields, Map<String, String> target, SampleBatch batch) {
-        Map<String, String> labels = Attributes.labels(Attributes.read(fields, kind.attributes, key -> true));
-        labels.putAll(target);
-        Labels all = named(name, labels);
-        DataPoint point = new DataPoint(kind, fields, batch, one -> series(one, batch));
+        Map<String, String> shared = new TreeMap<>(target);
+shared.put(Labels.METRIC, name);
+DataPoint point = new DataPoint(shared, batch, one -> series(one, batch));
         int before = batch.size();
-        point.add(all);
+        Labels all = point.add(kind, parser.parse(fields, kind.points::parseFrom));
         if (kind == PointKind.EXPONENTIAL) {
             count((long) all.bytes() * (batch.size() - before));
         }
@@ -190,10 +195,7 @@ public final class OtlpRequest {
         newestMillis = Math.max(newestMillis, time);
     }
 
-    private static Labels named(String name, Map<String, String> labels) {
-        labels.put(Labels.METRIC, name);
-        return Labels.of(labels);
-    }
+    
 
     private void series(Labels labels, SampleBatch batch) {
         byte[] key = SampleBatch.key(labels);

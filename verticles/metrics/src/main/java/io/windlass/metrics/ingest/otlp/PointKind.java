@@ -1,36 +1,39 @@
 package io.windlass.metrics.ingest.otlp;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.opentelemetry.proto.metrics.v1.Sum;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
+import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.windlass.metrics.ingest.Fields;
 
 /** The kinds of data of a metric, with the numbers of their fields. */
 enum PointKind {
-    GAUGE(5, 7, 8),
-    SUM(7, 7, 8),
-    HISTOGRAM(9, 9, 10),
-    EXPONENTIAL(10, 1, 10),
-    SUMMARY(11, 7, 8);
+    GAUGE(Metric.GAUGE_FIELD_NUMBER, NumberDataPoint.parser()),
+SUM(Metric.SUM_FIELD_NUMBER, NumberDataPoint.parser()),
+HISTOGRAM(Metric.HISTOGRAM_FIELD_NUMBER, HistogramDataPoint.parser()),
+EXPONENTIAL(Metric.EXPONENTIAL_HISTOGRAM_FIELD_NUMBER, ExponentialHistogramDataPoint.parser()),
+SUMMARY(Metric.SUMMARY_FIELD_NUMBER, SummaryDataPoint.parser());
 
-    private static final int CUMULATIVE = 2;
+/** The field of a metric. */
+final int data;
 
-    /** The field of a metric. */
-    final int data;
+@SuppressWarnings("ImmutableEnumChecker") // Parsers have no state.
+final Parser<?> points;
 
-    /** The fields of a data point. */
-    final int attributes;
-
-    final int flags;
-
-    PointKind(int data, int attributes, int flags) {
-        this.data = data;
-        this.attributes = attributes;
-        this.flags = flags;
+PointKind(int data, Parser<? extends Message> points) { this.data = data; this.points = DiscardUnknownFieldsParser.wrap(points);
     }
 
     /** The type in Prometheus. */
     String type(Fields points) {
         return switch (this) {
             case GAUGE -> "gauge";
-            case SUM -> points.varint(3) == 0 ? "gauge" : "counter";
+            case SUM -> points.varint(Sum.IS_MONOTONIC_FIELD_NUMBER) == 0 ? "gauge" : "counter";
             case HISTOGRAM, EXPONENTIAL -> "histogram";
             case SUMMARY -> "summary";
         };
@@ -38,6 +41,6 @@ enum PointKind {
 
     /** Whether each point is a state, and not the change since the last one. */
     boolean isCumulative(Fields points) {
-        return this == GAUGE || this == SUMMARY || points.varint(2) == CUMULATIVE;
+        return this == GAUGE || this == SUMMARY || points.varint(Sum.AGGREGATION_TEMPORALITY_FIELD_NUMBER) == AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE_VALUE;
     }
 }

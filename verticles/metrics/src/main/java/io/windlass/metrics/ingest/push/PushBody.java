@@ -1,5 +1,8 @@
 package io.windlass.metrics.ingest.push;
 
+import io.prometheus.metrics.expositionformats.generated.Metrics;
+import io.windlass.metrics.tsdb.Arrival;
+import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.ingest.push.PushedGroup.Family;
@@ -17,14 +20,6 @@ import java.util.TreeMap;
 /**
  * Reads the metrics of a push: the text format, or delimited messages of {@code
  * io.prometheus.client.MetricFamily}.
- *
- * <pre>
- *   family      1: name | 2: help | 3: type | 4: metrics
- *   metric      1: labels | 2: gauge | 3: counter | 4: summary | 5: untyped | 6: time
- *               | 7: histogram
- *   summary     1: count | 2: sum | 3: quantiles (1: quantile | 2: value)
- *   histogram   1, 4: count | 2: sum | 3: buckets (1, 4: count | 2: upper bound)
- * </pre>
  */
 final class PushBody implements Exposition.Reader {
     private static final List<String> TYPES =
@@ -33,6 +28,9 @@ final class PushBody implements Exposition.Reader {
 
     /** Less than a family or a series adds to its texts in the JSON of a group. */
     private static final int OVERHEAD_CHARS = 20;
+
+/** The most memory for a byte of a metric: its parser keeps unknown fields, each in a map. */
+private static final int EXPANSION = 256;
 
     private final GroupingKey key;
     private final Map<String, Family> families = new TreeMap<>();
@@ -48,10 +46,11 @@ final class PushBody implements Exposition.Reader {
      * @param type the header {@code Content-Type} in lower case
      * @throws WireException if it is malformed, too large, or has timestamps
      */
-    static Map<String, Family> read(GroupingKey key, byte[] body, String type) {
+    static Map<String, Family> read(GroupingKey key, byte[] body, String type, Arrival arrival) {
         PushBody reader = new PushBody(key);
         if (type.startsWith("application/vnd.google.protobuf")) {
-            new Fields(body).delimited(reader::message);
+            MessageParser parser = new MessageParser(arrival, EXPANSION);
+new Fields(body).delimited(family -> reader.message(family, parser));
         } else {
             new Exposition(new String(body, StandardCharsets.UTF_8), "text/plain", reader).read();
         }
@@ -129,69 +128,59 @@ final class PushBody implements Exposition.Reader {
         return new WireException("the metric " + name + " has a timestamp: push it without one");
     }
 
-    private void message(Fields family) {
-        String name = family.text(1);
-        long type = family.varint(3);
+    private void message(Fields family, MessageParser parser) {
+        String name = family.text(Metrics.MetricFamily.NAME_FIELD_NUMBER);
+        long type = family.varint(Metrics.MetricFamily.TYPE_FIELD_NUMBER);
         if (type < 0 || type >= TYPES.size()) {
             throw new WireException("the metric " + name + " has an unknown type");
         }
         about(name, "TYPE", TYPES.get((int) type));
-        about(name, "HELP", family.text(2));
-        family.each(4, metric -> metric(name, TYPES.get((int) type), metric));
-    }
+        about(name, "HELP", family.text(Metrics.MetricFamily.HELP_FIELD_NUMBER));
+        family.each(Metrics.MetricFamily.METRIC_FIELD_NUMBER, metric -> metric(name, TYPES.get((int) type), parser.parse(metric, Metrics.Metric::parseFrom)));
+}
 
-    private void metric(String name, String type, Fields metric) {
-        if (metric.bits(6, Fields.VARINT).isPresent()) {
-            throw timestamped(name);
-        }
-        Labels labels = labels(name, metric);
-        int field = switch (type) {
-            case "gauge" -> 2;
-            case "counter" -> 3;
-            case "summary" -> 4;
-            case "unknown" -> 5;
-            default -> 7;
-        };
-        Fields data = metric.find(field).orElseThrow(() -> new WireException(name + " lacks a value of its type"));
-        if (!isComposed(family(name))) {
-            add(name, labels, data.decimal(1));
-            return;
-        }
-        add(name, labels.with(Labels.METRIC, name + "_sum"), data.decimal(2));
-        add(name, labels.with(Labels.METRIC, name + "_count"), observations(data));
-        if (type.equals("summary")) {
-            data.each(3, one -> add(name, bound(labels, "quantile", one, 1), one.decimal(2)));
-            return;
-        }
-        Labels bucket = labels.with(Labels.METRIC, name + "_bucket");
-        data.each(3, one -> {
-            if (one.decimal(2) != Double.POSITIVE_INFINITY) {
-                add(name, bound(bucket, "le", one, 2), observations(one));
-            }
-        });
-        add(name, bucket.with("le", "+Inf"), observations(data));
-    }
+private void metric(String name, String type, Metrics.Metric metric) {
+if (metric.hasTimestampMs()) { throw timestamped(name); }
+Labels labels = labels(name, metric);
+if (type.equals("gauge") && metric.hasGauge()) { add(name, labels, metric.getGauge().getValue()); }
+else if (type.equals("counter") && metric.hasCounter()) { add(name, labels, metric.getCounter().getValue()); }
+else if (type.equals("unknown") && metric.hasUntyped()) { add(name, labels, metric.getUntyped().getValue()); }
+else if (type.equals("summary") && metric.hasSummary()) { summary(name, labels, metric.getSummary()); }
+else if (type.endsWith("histogram") && metric.hasHistogram()) { histogram(name, labels, metric.getHistogram()); }
+else { throw new WireException(name + " lacks a value of its type"); }
+}
 
-    private static Labels labels(String name, Fields metric) {
-        Map<String, String> labels = new TreeMap<>(Map.of(Labels.METRIC, name));
-        int[] bytes = {0};
-        metric.each(1, pair -> {
-            bytes[0] += pair.length();
-            if (bytes[0] > Character.MAX_VALUE
-                    || pair.text(1).isEmpty()
-                    || labels.put(pair.text(1), pair.text(2)) != null) {
-                throw new WireException("the labels of " + name + " are too long, unnamed or repeated");
-            }
-        });
-        return Labels.of(labels);
-    }
+private void summary(String name, Labels labels, Metrics.Summary summary) {
+add(name, labels.with(Labels.METRIC, name + "_sum"), summary.getSampleSum());
+add(name, labels.with(Labels.METRIC, name + "_count"), Fields.unsigned(summary.getSampleCount()));
+for (var quantile : summary.getQuantileList()) { add(name, labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue()); }
+}
 
-    private static Labels bound(Labels labels, String name, Fields owner, int field) {
-        return labels.with(name, Numbers.plain(owner.decimal(field)));
-    }
+private void histogram(String name, Labels labels, Metrics.Histogram histogram) {
+double count = observations(histogram.getSampleCountFloat(), histogram.getSampleCount());
+add(name, labels.with(Labels.METRIC, name + "_sum"), histogram.getSampleSum());
+add(name, labels.with(Labels.METRIC, name + "_count"), count);
+Labels buckets = labels.with(Labels.METRIC, name + "_bucket");
+for (var bucket : histogram.getBucketList()) {
+if (bucket.getUpperBound() != Double.POSITIVE_INFINITY) {
+add(name, buckets.with("le", Numbers.plain(bucket.getUpperBound())), observations(bucket.getCumulativeCountFloat(), bucket.getCumulativeCount()));
+}}
+add(name, buckets.with("le", "+Inf"), count);
+}
 
-    /** A count is an integer, or a float in field 4. */
-    private static double observations(Fields owner) {
-        return owner.decimal(4) > 0 ? owner.decimal(4) : Fields.unsigned(owner.varint(1));
+private static Labels labels(String name, Metrics.Metric metric) {
+Map<String, String> labels = new TreeMap<>(Map.of(Labels.METRIC, name));
+int bytes = 0;
+for (var pair : metric.getLabelList()) {
+if (!pair.getNameBytes().isValidUtf8() || !pair.getValueBytes().isValidUtf8()) { throw new WireException("the message has a text that is not UTF-8"); }
+bytes += pair.getSerializedSize();
+if (bytes > Character.MAX_VALUE || pair.getName().isEmpty() || labels.put(pair.getName(), pair.getValue()) != null) {
+throw new WireException("the labels of " + name + " are too long, unnamed or repeated");
+}}
+return Labels.of(labels);
+}
+
+private static double observations(double fractional, long whole) {
+return fractional > 0 ? fractional : Fields.unsigned(whole);
     }
 }

@@ -79,7 +79,7 @@ public final class Pushgateway {
             throws IOException {
         try (Arrival arrival = write.arrival(tenant)) {
             arrival.take(body.length + (long) EXPANSION * Math.min(body.length, 1 << 20));
-            Map<String, PushedGroup.Family> pushed = PushBody.read(key, body, type);
+            Map<String, PushedGroup.Family> pushed = PushBody.read(key, body, type, arrival);
             return change(tenant, key, old -> old.with(pushed, isWhole, clock.getAsLong()));
         } catch (WireException refused) {
             change(tenant, key, old -> old.failedAt(clock.getAsLong()));

@@ -1,5 +1,9 @@
 package io.windlass.metrics.alerting.notify;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.internet.MimeMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,7 +83,7 @@ class MailTest {
                         new Relay("::1", 25, Security.OPPORTUNISTIC, Tls.USUAL, "hi", ann("two"))),
                 calls.stream().map(MailCall::relay).toList());
         assertEquals(List.of("a@b.c", "ann@b.c"), calls.get(0).to());
-        assertTrue(calls.get(0).content().contains("From: \"Ops\" <me@b.c>\n"));
+        assertTrue(calls.get(0).content().contains("From: Ops <me@b.c>\n"));
     }
 
     private static Login ann(String password) {
@@ -113,8 +117,7 @@ class MailTest {
 
         assertTrue(mail.lines().allMatch(line -> line.matches("[\t -~]{0,998}")), mail);
         for (String part : List.of(
-                "Subject: =?UTF-8?B?R3LDtsOfZSBkZXIgUA==?=\n =?UTF-8?B?bGF0dGU=?=\n",
-                "To: =?UTF-8?B?Wm/Dqw==?= <z@b.c>",
+                "Subject: =?utf-8?B?R3LDtsOfZSBkZXIgUGxhdHRl?=\n", "To: =?utf-8?Q?Zo=C3=AB?= <z@b.c>",
                 "multipart/alternative",
                 "text/plain",
                 "text/html")) {
@@ -123,28 +126,14 @@ class MailTest {
     }
 
     @Test
-    void aBodyOfTwoPartsIsClosedAndQuotedWhereItIsNotAscii() {
-        assertEquals(
-                """
-                Content-Type: multipart/alternative;
-                 boundary=B
+    void bothPartsOfABodyAreReadBackFromAscii() throws Exception {
+String text = "ü= a " + "x".repeat(74);
+byte[] mail = Mime.content(Map.of(), text, "<p>").getBytes(StandardCharsets.US_ASCII);
+var parts = (MimeMultipart) new MimeMessage(null, new ByteArrayInputStream(mail)).getContent();
 
-                --B
-                Content-Type: text/plain; charset=utf-8
-                Content-Transfer-Encoding: quoted-printable
-
-                =C3=BC=3D a=20
-                %s=
-                x
-
-                --B
-                Content-Type: text/html; charset=utf-8
-                Content-Transfer-Encoding: 7bit
-
-                <p>
-                --B--
-                """.formatted("x".repeat(73)),
-                Mime.body("ü= a \n" + "x".repeat(74), "<p>").replaceAll("\\p{XDigit}{64}", "B"));
+assertTrue(parts.isComplete());
+assertEquals(text, parts.getBodyPart(0).getContent());
+assertEquals("<p>", parts.getBodyPart(1).getContent());
     }
 
     @Test
