@@ -35,9 +35,17 @@ final class Libraries {
                         "metrics.ingest"),
                 library("AWS SDK", List.of("software.amazon"), "edge.external.s3"),
                 library("Aircompressor", List.of("io.airlift"), "metrics.remote"),
-                library("Angus Mail", List.of("jakarta.mail", "org.eclipse.angus"), "edge.node.outbound", "metrics.alerting.notify"),
-library("Protocol Buffers", List.of("com.google.protobuf", "io.opentelemetry.proto"), "metrics.ingest", "metrics.api"),
-library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
+                library(
+                        "Angus Mail",
+                        List.of("jakarta.mail", "org.eclipse.angus"),
+                        "edge.node.outbound",
+                        "metrics.alerting.notify"),
+                library(
+                        "Protocol Buffers",
+                        List.of("com.google.protobuf", "io.opentelemetry.proto"),
+                        "metrics.ingest",
+                        "metrics.api"),
+                library("Prowide", List.of("com.prowidesoftware"), "server.imports"),
                 library("OpeningHoursParser", List.of("ch.poole"), "features.places"),
                 library("RE2/J", List.of("com.google.re2j"), "metrics.promql"),
                 library("Redis", List.of("io.vertx.redis"), "edge.external.redis"));

@@ -1,11 +1,8 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.promql.Labels;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 
@@ -47,7 +44,6 @@ record Alert(
     }
 
     private static final int CHARS_MAX = 16_000;
-    private static final int DIGEST_CHARS = 16;
 
     static final String TOO_LONG = "the labels and annotations of an alert may have " + CHARS_MAX + " characters";
 
@@ -57,16 +53,7 @@ record Alert(
 
     /** Names the alert among those of all rules. */
     String key() {
-        return digest(rule + "\n" + set());
-    }
-
-    static String digest(String text) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash).substring(0, DIGEST_CHARS);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return Texts.digest(rule + "\n" + set());
     }
 
     Labels set() {

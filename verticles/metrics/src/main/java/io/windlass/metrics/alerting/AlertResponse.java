@@ -9,11 +9,6 @@ import io.windlass.metrics.config.Json;
  */
 public record AlertResponse(int status, String json) {
 
-    /** A text as JSON. */
-    public static String quoted(String text) {
-        return Json.write(text);
-    }
-
     static AlertResponse ok(Object body) {
         return new AlertResponse(200, Json.write(body));
     }

@@ -101,12 +101,10 @@ final class AlertmanagerClient {
 
     /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
     static HttpCall call(int tenant, String url, List<GroupedAlert> alerts, long now) {
-        return new HttpCall(
-                "POST",
+        return HttpCall.post(
+                tenant,
                 url.replaceFirst("/*$", "/api/v2/alerts"),
-                Map.of("Content-Type", "application/json"),
-                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()),
-                tenant);
+                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()));
     }
 
     private static Map<String, Object> postable(GroupedAlert alert, long now) {

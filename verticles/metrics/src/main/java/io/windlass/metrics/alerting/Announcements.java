@@ -2,6 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Notification.Way;
+import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +39,7 @@ final class Announcements {
 
     private Notification message(Alert alert) {
         String event = alert.firing() ? "alert.firing" : "alert.resolved";
-        String id = "msg_" + Alert.digest(alert.key() + alert.firedAt() + event);
+        String id = "msg_" + Texts.digest(alert.key() + alert.firedAt() + event);
         Map<String, Object> data = data(alert);
         if (Json.write(data).length() > DATA_CHARS_MAX) {
             data.put("annotations", Map.of());

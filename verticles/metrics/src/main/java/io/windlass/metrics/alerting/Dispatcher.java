@@ -219,7 +219,8 @@ final class Dispatcher {
             AlertGroup news = new AlertGroup(
                     group.route().receiver(),
                     group.notice().key(),
-                    group.route().groupKey(group.notice()),
+                    group.route()
+                            .groupKey(group.notice().labels(), group.notice().key()),
                     group.notice().labels(),
                     all.stream().map(SentAlert::grouped).toList(),
                     firedAt + "/" + group.notice().count(),

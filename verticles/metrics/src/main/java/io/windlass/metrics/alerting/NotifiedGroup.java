@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +61,7 @@ record NotifiedGroup(
     }
 
     static String key(String route, Map<String, String> labels) {
-        return Alert.digest(route + "\n" + new TreeMap<>(labels));
+        return Texts.digest(route + "\n" + new TreeMap<>(labels));
     }
 
     String key() {

@@ -83,8 +83,8 @@ record RouteNode(
     }
 
     /** The key by which receivers know a group. */
-    String groupKey(NotifiedGroup group) {
-        return key.map(path -> path + ":" + Labels.of(group.labels())).orElseGet(() -> id + ":" + group.key());
+    String groupKey(Map<String, String> labels, String nameOnLog) {
+        return key.map(path -> path + ":" + Labels.of(labels)).orElseGet(() -> id + ":" + nameOnLog);
     }
 
     /** The number of routes from this one down. */

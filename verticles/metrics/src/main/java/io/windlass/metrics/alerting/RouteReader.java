@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.RouteNode.Policy;
+import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Section;
 import io.windlass.metrics.promql.Durations;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class RouteReader {
             throw route.invalid("matchers", "with those of its parents they may have " + KEY_CHARS_MAX + " characters");
         }
         Policy policy = policy(route, inherited);
-        String name = Alert.digest(key + "\n" + policy.receiver());
+        String name = Texts.digest(key + "\n" + policy.receiver());
         RouteNode node = new RouteNode(
                 name + "#" + twins.merge(name, 1, Integer::sum),
                 Optional.of(key),

@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Ends the series that a tenant's rules no longer write, so that queries drop them at once. */
 final class StaleMarkers {
-    private static final double STALE = Double.longBitsToDouble(Series.STALE);
 
     private final SampleSink store;
     private final Map<String, Set<Labels>> written = new ConcurrentHashMap<>();
@@ -23,7 +22,7 @@ final class StaleMarkers {
     SampleSink sink(String rule) {
         return (time, samples) -> {
             Map<Labels, Double> all = new HashMap<>(samples);
-            written.getOrDefault(rule, Set.of()).forEach(labels -> all.putIfAbsent(labels, STALE));
+            written.getOrDefault(rule, Set.of()).forEach(labels -> all.putIfAbsent(labels, Series.STALE_MARKER));
             // Series that the store refuses are not remembered, so its limits bound this map too.
             written.remove(rule);
             if (!all.isEmpty()) {

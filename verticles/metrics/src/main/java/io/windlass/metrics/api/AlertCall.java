@@ -11,6 +11,7 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.metrics.alerting.AlertRequest;
 import io.windlass.metrics.alerting.AlertResponse;
 import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
@@ -58,7 +59,7 @@ record AlertCall(Function<AlertRequest, AlertResponse> call, boolean isForeign) 
 
     /** Alertmanager reports an error as a JSON string. */
     private static ApiAnswer refused(AlertingException refused) {
-        Buffer text = Buffer.buffer(AlertResponse.quoted(refused.getMessage()));
+        Buffer text = Buffer.buffer(Json.write(refused.getMessage()));
         return new ApiAnswer(refused.status(), MediaTypes.JSON, text);
     }
 }

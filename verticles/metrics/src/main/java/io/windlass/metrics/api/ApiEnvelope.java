@@ -2,6 +2,8 @@ package io.windlass.metrics.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.NumberOutput;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.metrics.promql.Histogram;
@@ -12,13 +14,13 @@ import io.windlass.metrics.promql.QueryResult;
 import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.Series;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** Writes the JSON of Prometheus: {@code {"status":"success","data":...}}. */
 final class ApiEnvelope {
 
+    private static final ObjectMapper JSON = new ObjectMapper().disable(SerializationFeature.FLUSH_AFTER_WRITE_VALUE);
     private static final int OK = 200;
     private static final int UNPROCESSABLE = 422;
     private static final int UNAVAILABLE = 503;
@@ -33,8 +35,9 @@ final class ApiEnvelope {
         void write(JsonGenerator json) throws IOException;
     }
 
-    static ApiAnswer success(Part data) throws IOException {
-        return success(data, List.of(), List.of(), new SampleBudget(Long.MAX_VALUE));
+    /** An answer with records, maps, lists and texts as its data. */
+    static ApiAnswer success(Object data) throws IOException {
+        return success(json -> JSON.writeValue(json, data), List.of(), List.of(), new SampleBudget(Long.MAX_VALUE));
     }
 
     /** An answer whose bytes count in {@code budget}. */
@@ -47,10 +50,6 @@ final class ApiEnvelope {
             remarks(json, "warnings", warnings);
             remarks(json, "infos", infos);
         });
-    }
-
-    static ApiAnswer texts(Collection<String> all) throws IOException {
-        return success(json -> texts(json, all));
     }
 
     static ApiAnswer refused(QueryException why) throws IOException {
@@ -201,18 +200,10 @@ final class ApiEnvelope {
         json.writeEndObject();
     }
 
-    static void texts(JsonGenerator json, Collection<String> all) throws IOException {
-        json.writeStartArray();
-        for (String text : all) {
-            json.writeString(text);
-        }
-        json.writeEndArray();
-    }
-
     private static void remarks(JsonGenerator json, String name, List<String> all) throws IOException {
         if (!all.isEmpty()) {
             json.writeFieldName(name);
-            texts(json, all);
+            JSON.writeValue(json, all);
         }
     }
 }

@@ -87,7 +87,7 @@ public final class MetricsHandlers {
         ask(path("GET /api/v1/labels", "Lists the label names").may(MATCH, "start", "end", "limit"), query::labelNames);
         ask(
                 path("GET /api/v1/query_exemplars", "Returns an empty list, since exemplars are not stored"),
-                asked -> ApiEnvelope.texts(List.of()));
+                asked -> ApiEnvelope.success(List.of()));
         ask(
                 path("GET /api/v1/label/{name}/values", "Lists the values of a label")
                         .may(MATCH, "start", "end", "limit"),

@@ -66,7 +66,9 @@ record OtlpApi(RemoteWrite write) implements ApiHandler.Call {
                             Long.toString(rejected.dataPoints()),
                             "errorMessage",
                             rejected.message()));
-            out.getPartialSuccessBuilder().setRejectedDataPoints(rejected.dataPoints()).setErrorMessage(rejected.message());
+            out.getPartialSuccessBuilder()
+                    .setRejectedDataPoints(rejected.dataPoints())
+                    .setErrorMessage(rejected.message());
         }
         return either(OK, json, out.build().toByteArray(), isJson);
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -82,7 +83,7 @@ public final class QueryApi {
 
     static ApiAnswer format(ApiRequest asked) throws IOException {
         String formatted = QueryFormat.of(asked.parameters().needed("query"));
-        return ApiEnvelope.success(json -> json.writeString(formatted));
+        return ApiEnvelope.success(formatted);
     }
 
     /** Computes and renders an answer. */
@@ -198,22 +199,8 @@ public final class QueryApi {
         Parameters parameters = asked.parameters();
         Map<String, MetricMetadata.Entry> all = metadata.all(asked.tenant(), parameters.first("metric"));
         long limit = parameters.limit("limit").orElse(Integer.MAX_VALUE);
-        return ApiEnvelope.success(json -> {
-            json.writeStartObject();
-            long left = limit;
-            for (Map.Entry<String, MetricMetadata.Entry> one : all.entrySet()) {
-                if (left-- == 0) {
-                    break;
-                }
-                json.writeArrayFieldStart(one.getKey());
-                json.writeStartObject();
-                json.writeStringField("type", one.getValue().type());
-                json.writeStringField("help", one.getValue().help());
-                json.writeStringField("unit", one.getValue().unit());
-                json.writeEndObject();
-                json.writeEndArray();
-            }
-            json.writeEndObject();
-        });
+        Map<String, List<MetricMetadata.Entry>> shown = new TreeMap<>();
+        all.keySet().stream().limit(limit).forEach(name -> shown.put(name, List.of(all.get(name))));
+        return ApiEnvelope.success(shown);
     }
 }

@@ -148,16 +148,12 @@ public final class StoreApi {
 
     /** The build information by which tools detect the server. */
     static ApiAnswer build(String version) throws IOException {
-        return ApiEnvelope.success(json -> {
-            json.writeStartObject();
-            // Grafana chooses its requests by the version of Prometheus.
-            json.writeStringField("version", "3.0.0");
-            json.writeStringField("revision", version);
-            json.writeStringField("branch", "windlass");
-            json.writeStringField("buildUser", "");
-            json.writeStringField("buildDate", "");
-            json.writeStringField("goVersion", "");
-            json.writeEndObject();
-        });
+        // Grafana chooses its requests by the version of Prometheus.
+        ObjectNode build = JSON.createObjectNode()
+                .put("version", "3.0.0")
+                .put("revision", version)
+                .put("branch", "windlass");
+        return ApiEnvelope.success(
+                build.put("buildUser", "").put("buildDate", "").put("goVersion", ""));
     }
 }

@@ -1,35 +1,58 @@
 package io.windlass.metrics.api;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.windlass.metrics.promql.Durations;
-import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.scrape.ScrapePool.Status;
 import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;
 import io.windlass.metrics.scrape.job.Target;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lists the targets in the format of Prometheus. Used by workers. */
 record TargetsApi(Scrapes scrapes) {
     private static final double MILLIS = 1_000;
     private static final String NEVER = "0001-01-01T00:00:00Z";
 
+    /** The answer. Its long lists are made while they are written. */
+    record Targets(
+            Iterator<ActiveTarget> activeTargets,
+            Iterator<DroppedTarget> droppedTargets,
+            Map<String, Number> droppedTargetCounts,
+            List<DiscoveryError> discoveryErrors) {}
+
+    record ActiveTarget(
+            Map<String, String> discoveredLabels,
+            Map<String, String> labels,
+            String scrapePool,
+            String scrapeUrl,
+            String globalUrl,
+            String lastError,
+            String lastScrape,
+            double lastScrapeDuration,
+            String health,
+            String scrapeInterval,
+            String scrapeTimeout) {}
+
+    record DroppedTarget(Map<String, String> discoveredLabels, String scrapePool) {}
+
+    /** Prometheus only logs these. */
+    record DiscoveryError(String scrapePool, String error) {}
+
     ApiAnswer pools(ApiRequest asked) throws IOException {
-        List<Status> pools = scrapes.pools(asked.tenant());
-        return ApiEnvelope.success(json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("scrapePools");
-            for (String name :
-                    pools.stream().map(Status::name).distinct().sorted().toList()) {
-                json.writeString(name);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        List<String> names = scrapes.pools(asked.tenant()).stream()
+                .map(Status::name)
+                .distinct()
+                .sorted()
+                .toList();
+        return ApiEnvelope.success(Map.of("scrapePools", names));
     }
 
     ApiAnswer targets(ApiRequest asked) throws IOException {
@@ -38,75 +61,41 @@ record TargetsApi(Scrapes scrapes) {
         List<Status> pools = scrapes.pools(asked.tenant()).stream()
                 .filter(pool -> name.orElse(pool.name()).equals(pool.name()))
                 .toList();
-        return ApiEnvelope.success(json -> {
-            json.writeStartObject();
-            active(json, state.matches("any|active") ? pools : List.of());
-            dropped(json, state.matches("any|dropped") ? pools : List.of());
-            errors(json, pools);
-            json.writeEndObject();
-        });
+        List<Status> active = state.matches("any|active") ? pools : List.of();
+        List<Status> dropped = state.matches("any|dropped") ? pools : List.of();
+        Map<String, Number> counts = new LinkedHashMap<>();
+        dropped.forEach(pool -> counts.put(pool.name(), pool.droppedCount()));
+        List<DiscoveryError> errors = new ArrayList<>();
+        pools.forEach(pool -> pool.errors().forEach(error -> errors.add(new DiscoveryError(pool.name(), error))));
+        List<Scraper> scrapers =
+                active.stream().flatMap(pool -> pool.active().stream()).toList();
+        return ApiEnvelope.success(new Targets(
+                scrapers.stream().map(TargetsApi::active).iterator(),
+                dropped.stream().flatMap(TargetsApi::dropped).iterator(),
+                counts,
+                errors));
     }
 
-    private static void active(JsonGenerator json, List<Status> pools) throws IOException {
-        json.writeArrayFieldStart("activeTargets");
-        for (Status pool : pools) {
-            for (Scraper scraper : pool.active()) {
-                target(json, scraper.target(), scraper.state());
-            }
-        }
-        json.writeEndArray();
+    private static Stream<DroppedTarget> dropped(Status pool) {
+        return pool.dropped().stream().map(labels -> new DroppedTarget(labels.asMap(), pool.name()));
     }
 
-    private static void dropped(JsonGenerator json, List<Status> pools) throws IOException {
-        json.writeArrayFieldStart("droppedTargets");
-        for (Status pool : pools) {
-            for (Labels labels : pool.dropped()) {
-                json.writeStartObject();
-                json.writeFieldName("discoveredLabels");
-                ApiEnvelope.labels(json, labels);
-                json.writeStringField("scrapePool", pool.name());
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
-        json.writeObjectFieldStart("droppedTargetCounts");
-        for (Status pool : pools) {
-            json.writeNumberField(pool.name(), pool.droppedCount());
-        }
-        json.writeEndObject();
-    }
-
-    /** Prometheus only logs these. */
-    private static void errors(JsonGenerator json, List<Status> pools) throws IOException {
-        json.writeArrayFieldStart("discoveryErrors");
-        for (Status pool : pools) {
-            for (String error : pool.errors()) {
-                json.writeStartObject();
-                json.writeStringField("scrapePool", pool.name());
-                json.writeStringField("error", error);
-                json.writeEndObject();
-            }
-        }
-        json.writeEndArray();
-    }
-
-    private static void target(JsonGenerator json, Target target, Scraper.State state) throws IOException {
-        json.writeStartObject();
-        json.writeFieldName("discoveredLabels");
-        ApiEnvelope.labels(json, target.discovered());
-        json.writeFieldName("labels");
-        ApiEnvelope.labels(json, target.labels());
-        json.writeStringField("scrapePool", target.pool());
-        json.writeStringField("scrapeUrl", target.address());
-        json.writeStringField("globalUrl", target.address());
-        json.writeStringField("lastError", state.error());
-        long start = state.startMillis();
-        json.writeStringField(
-                "lastScrape", start == 0 ? NEVER : Instant.ofEpochMilli(start).toString());
-        json.writeNumberField("lastScrapeDuration", state.tookMillis() / MILLIS);
-        json.writeStringField("health", state.health());
-        json.writeStringField("scrapeInterval", Durations.text(target.intervalMillis()));
-        json.writeStringField("scrapeTimeout", Durations.text(target.timeoutMillis()));
-        json.writeEndObject();
+    private static ActiveTarget active(Scraper scraper) {
+        Target target = scraper.target();
+        Scraper.State state = scraper.state();
+        return new ActiveTarget(
+                target.discovered().asMap(),
+                target.labels().asMap(),
+                target.pool(),
+                target.address(),
+                target.address(),
+                state.error(),
+                state.startMillis() == 0
+                        ? NEVER
+                        : Instant.ofEpochMilli(state.startMillis()).toString(),
+                state.tookMillis() / MILLIS,
+                state.health(),
+                Durations.text(target.intervalMillis()),
+                Durations.text(target.timeoutMillis()));
     }
 }

@@ -33,13 +33,9 @@ public final class Workers {
         return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
     }
 
-    /** Runs {@code work}, and turns client and disk errors into HTTP answers. */
-    Future<ApiAnswer> run(Callable<ApiAnswer> work) {
-        return run(work, 0, Long.MAX_VALUE);
-    }
-
     /**
-     * The same for a request with a body of {@code bytes}. The bodies in the queue stay below
+     * Runs {@code work} for a body of {@code bytes}, and turns client and disk errors into HTTP answers.
+     * The bodies in the queue stay below
      * {@code bytesMax}, also those whose clients have left and returned their reservation.
      */
     Future<ApiAnswer> run(Callable<ApiAnswer> work, int bytes, long bytesMax) {

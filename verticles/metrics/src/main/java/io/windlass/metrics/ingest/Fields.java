@@ -2,13 +2,9 @@ package io.windlass.metrics.ingest;
 
 import io.windlass.metrics.tsdb.WireException;
 import io.windlass.metrics.tsdb.WireReader;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * A view of a message of Protocol Buffers, whose fields may stand in any order. Each method scans
@@ -17,7 +13,7 @@ import java.util.function.LongConsumer;
  */
 public final class Fields {
     public static final int VARINT = 0;
-    
+
     public static final int BYTES = 2;
 
     private static final int TEXT_BYTES_MAX = 1 << 20;
@@ -41,8 +37,6 @@ public final class Fields {
     public static int tag(int field, int type) {
         return field << 3 | type;
     }
-
-    
 
     /** The value of a 64-bit number without a sign. */
     public static double unsigned(long value) {
@@ -83,10 +77,10 @@ public final class Fields {
     }
 
     public long varint(int field) {
-long[] last = {0};
-scan(tag(field, VARINT), in -> last[0] = in.varint());
-return last[0];
-}
+        long[] last = {0};
+        scan(tag(field, VARINT), in -> last[0] = in.varint());
+        return last[0];
+    }
 
     public int length() {
         return end - start;
@@ -95,8 +89,6 @@ return last[0];
     public byte[] toBytes() {
         return Arrays.copyOfRange(bytes, start, end);
     }
-
-    
 
     private WireReader reader() {
         return new WireReader(bytes, start, end);

@@ -83,7 +83,7 @@ final class Aggregations {
             return column;
         }
         context.histograms().ignored(aggregation);
-        return new Column(column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
+        return column.with(NativeHistograms.left(column.values()));
     }
 
     /** The columns with only those values that are chosen at their step. */

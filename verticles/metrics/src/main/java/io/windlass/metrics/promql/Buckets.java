@@ -74,7 +74,7 @@ final class Buckets {
                     .formatted(
                             Numbers.general(leastUpper),
                             Numbers.general(mostUpper),
-                            Numbers.rough(difference),
+                            Numbers.general(difference, 2),
                             samples,
                             Instant.ofEpochSecond(firstMillis / 1_000),
                             Instant.ofEpochSecond(lastMillis / 1_000));

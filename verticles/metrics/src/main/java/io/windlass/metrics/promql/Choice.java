@@ -45,7 +45,7 @@ final class Choice {
         }
         for (int i = 0; i < group.size(); i++) {
             Column column = group.get(i);
-            Column result = new Column(column.labels(), column.unnamed(), chosen.get(i));
+            Column result = column.with(chosen.get(i));
             if (!result.isEmpty()) {
                 results.add(result);
             }

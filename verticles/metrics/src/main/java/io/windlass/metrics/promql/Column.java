@@ -10,10 +10,14 @@ import java.util.Arrays;
 record Column(Labels labels, boolean unnamed, double[] values) {
 
     /** The mark of a time without a value. No result is a stale marker, so its bits are free. */
-    static final double ABSENT = Double.longBitsToDouble(Series.STALE);
+    static final double ABSENT = Series.STALE_MARKER;
 
     Column(Labels labels, double[] values) {
         this(labels, false, values);
+    }
+
+    Column with(double[] next) {
+        return new Column(labels, unnamed, next);
     }
 
     static double[] absent(int count) {

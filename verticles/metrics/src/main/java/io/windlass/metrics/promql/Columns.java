@@ -43,7 +43,7 @@ final class Columns {
                     values[i] = change.applyAsDouble(values[i]);
                 }
             }
-            results.add(new Column(column.labels(), column.unnamed(), values));
+            results.add(column.with(values));
         }
         return unnamed(results);
     }

@@ -1,6 +1,7 @@
 package io.windlass.metrics.promql;
 
 import java.io.ByteArrayOutputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -114,5 +115,12 @@ public final class Escapes {
         });
         String quoted = Labels.quoted(shown.toString());
         return shown.length() == text.length() ? quoted : quoted.replace("\\\\x", "\\x");
+    }
+
+    /** Encodes a parameter of a URL as Go does. */
+    public static String forUrl(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8)
+                .replace("*", "%2A")
+                .replace("%7E", "~");
     }
 }

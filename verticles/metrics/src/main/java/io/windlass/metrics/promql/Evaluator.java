@@ -189,7 +189,7 @@ final class Evaluator {
                     values[i] = Column.ABSENT;
                 }
             }
-            Column result = new Column(column.labels(), column.unnamed(), values);
+            Column result = column.with(values);
             if (!filters || !result.isEmpty()) {
                 results.add(result);
             }

@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.DurationParser.Written;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** A part of a query. */
@@ -9,21 +10,20 @@ sealed interface Expression {
 
     /** The value types, with their names in Prometheus. */
     enum Type {
-        SCALAR("scalar", "scalar"),
-        VECTOR("vector", "instant vector"),
-        MATRIX("matrix", "range vector"),
-        STRING("string", "string");
+        SCALAR("scalar"),
+        VECTOR("instant vector"),
+        MATRIX("range vector"),
+        STRING("string");
 
-        private final String word;
         private final String described;
 
-        Type(String word, String described) {
-            this.word = word;
+        Type(String described) {
+
             this.described = described;
         }
 
         String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT);
         }
 
         String described() {

@@ -125,7 +125,7 @@ final class FunctionCalls {
                 List<String> labels = others.stream().map(evaluator::text).toList();
                 yield grid.count() > 1 ? columns : NaturalOrder.sorted(columns, labels, name.endsWith("_desc"));
             }
-            default -> new HistogramFunctions(context).of(columns, HistogramFunctions.named(name));
+            default -> HistogramFunctions.of(context, columns, HistogramFunctions.named(name));
         };
     }
 
@@ -137,7 +137,7 @@ final class FunctionCalls {
             for (int i = 0; i < values.length; i++) {
                 values[i] = column.has(i) ? now[i] : values[i];
             }
-            results.add(new Column(column.labels(), column.unnamed(), values));
+            results.add(column.with(values));
         }
         return context.columns().unnamed(results);
     }
@@ -165,7 +165,7 @@ final class FunctionCalls {
                     values[i] = bounded(name, values[i], first[i], second[i]);
                 }
             }
-            Column result = new Column(column.labels(), column.unnamed(), values);
+            Column result = column.with(values);
             if (!result.isEmpty()) {
                 results.add(result);
             }
@@ -186,7 +186,7 @@ final class FunctionCalls {
     private List<Column> sorted(List<Column> columns, boolean descending) {
         if (grid.count() > 1) {
             return columns.stream()
-                    .map(one -> new Column(one.labels(), one.unnamed(), NativeHistograms.left(one.values())))
+                    .map(one -> one.with(NativeHistograms.left(one.values())))
                     .toList();
         }
         Comparator<Double> order = Choice.order(descending);

@@ -1,9 +1,9 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Mean;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 
 /** The {@code histogram_*} functions over native histograms. */
 final class HistogramFunctions {
@@ -11,24 +11,15 @@ final class HistogramFunctions {
     private static final Set<String> TOTALS = Set.of("histogram_count", "histogram_sum", "histogram_avg");
     private static final Set<String> SUMS = Set.of("sum_over_time", "avg_over_time");
 
-    private final Context context;
+    private HistogramFunctions() {}
 
-    HistogramFunctions(Context context) {
-        this.context = context;
-    }
-
-    /** Computes a number from a histogram at a step. */
-    interface Figure {
-        double of(Histogram histogram, int step);
-    }
-
-    static Figure named(String function) {
+    static ToDoubleFunction<Histogram> named(String function) {
         return switch (function) {
-            case "histogram_count" -> (histogram, step) -> histogram.count();
-            case "histogram_sum" -> (histogram, step) -> histogram.sum();
-            case "histogram_avg" -> (histogram, step) -> histogram.sum() / histogram.count();
-            case "histogram_stdvar" -> (histogram, step) -> variance(histogram);
-            case "histogram_stddev" -> (histogram, step) -> Math.sqrt(variance(histogram));
+            case "histogram_count" -> histogram -> histogram.count();
+            case "histogram_sum" -> histogram -> histogram.sum();
+            case "histogram_avg" -> histogram -> histogram.sum() / histogram.count();
+            case "histogram_stdvar" -> histogram -> variance(histogram);
+            case "histogram_stddev" -> histogram -> Math.sqrt(variance(histogram));
             default -> throw new IllegalStateException(function + " is declared but not there");
         };
     }
@@ -48,21 +39,15 @@ final class HistogramFunctions {
     }
 
     /** Applies {@code figure} to the histogram samples, and drops the floats. */
-    List<Column> of(List<Column> columns, Figure figure) {
-        List<Column> results = new ArrayList<>();
-        for (Column column : columns) {
-            if (!NativeHistograms.isAny(column.values())) {
-                continue;
-            }
-            double[] values = column.values().clone();
-            for (int i = 0; i < values.length; i++) {
-                values[i] = NativeHistograms.is(values[i])
-                        ? figure.of(context.histograms().get(values[i]), i)
-                        : Column.ABSENT;
-            }
-            results.add(new Column(column.labels(), column.unnamed(), values));
-        }
-        return context.columns().unnamed(results);
+    static List<Column> of(Context context, List<Column> columns, ToDoubleFunction<Histogram> figure) {
+        List<Column> natives = columns.stream()
+                .filter(column -> NativeHistograms.isAny(column.values()))
+                .toList();
+        return context.columns()
+                .map(
+                        natives,
+                        number -> Column.ABSENT,
+                        mark -> figure.applyAsDouble(context.histograms().get(mark)));
     }
 
     private static double variance(Histogram histogram) {

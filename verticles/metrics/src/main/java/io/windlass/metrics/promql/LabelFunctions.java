@@ -21,13 +21,13 @@ final class LabelFunctions {
         return write(columns, target, labels -> {
             budget.checkTime();
             Matcher found = pattern.matcher(labels.get(source));
-            return found.matches() ? expand(replacement, found, pattern, budget) : null;
+            return found.matches() ? Regex.expand(replacement, found, pattern, budget) : null;
         });
     }
 
     private static Pattern pattern(String expression, SampleBudget budget) {
         try {
-            return io.windlass.metrics.promql.Matcher.pattern(expression, true, budget::takeBytes);
+            return Regex.pattern(expression, true, budget::takeBytes);
         } catch (QueryException refusal) {
             if (refusal.kind() != QueryException.Kind.BAD_DATA) {
                 throw refusal;
@@ -72,50 +72,5 @@ final class LabelFunctions {
             results.add(new Column(labels, unnamed, column.values()));
         }
         return Columns.merge(results);
-    }
-
-    /** Puts groups in place of {@code $1}, {@code $name} and <code>${name}</code>, as Go does. */
-    static String expand(String template, Matcher found, Pattern pattern, SampleBudget budget) {
-        budget.takeText(template.length());
-        StringBuilder text = new StringBuilder();
-        int at = 0;
-        while (at < template.length()) {
-            char next = template.charAt(at++);
-            if (next != '$' || at == template.length()) {
-                text.append(next);
-                continue;
-            }
-            boolean braces = template.charAt(at) == '{';
-            int start = braces ? at + 1 : at;
-            int end = start;
-            while (end < template.length() && isWord(template.charAt(end))) {
-                end++;
-            }
-            boolean closed = !braces || (end < template.length() && template.charAt(end) == '}');
-            if (end > start && closed) {
-                String group = group(template.substring(start, end), found, pattern);
-                budget.takeText(group.length());
-                text.append(group);
-                at = braces ? end + 1 : end;
-            } else {
-                text.append('$');
-                at += template.charAt(at) == '$' ? 1 : 0;
-            }
-        }
-        return text.toString();
-    }
-
-    private static boolean isWord(char letter) {
-        return letter == '_' || (letter < 128 && Character.isLetterOrDigit(letter));
-    }
-
-    private static String group(String name, Matcher found, Pattern pattern) {
-        Integer number = pattern.namedGroups().get(name);
-        if (number == null && name.length() < 4 && name.chars().allMatch(Character::isDigit)) {
-            number = Integer.valueOf(name);
-        }
-        boolean there = number != null && number <= found.groupCount();
-        String group = there ? found.group(number) : null;
-        return group == null ? "" : group;
     }
 }

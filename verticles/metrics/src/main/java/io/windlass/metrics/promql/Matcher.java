@@ -1,7 +1,6 @@
 package io.windlass.metrics.promql;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import java.util.function.LongConsumer;
 
 /**
@@ -59,16 +58,7 @@ public final class Matcher {
     public static Matcher of(String name, Kind kind, String value, LongConsumer memory) {
         boolean literal = kind == Kind.EQUAL || kind == Kind.NOT_EQUAL;
         boolean isBound = name.equals("le") || name.equals("quantile");
-        return new Matcher(name, kind, value, literal ? null : pattern(value, false, memory), isBound);
-    }
-
-    static Pattern pattern(String expression, boolean isCapturing, LongConsumer memory) {
-        memory.accept(Regex.bytesOf(expression, isCapturing));
-        try {
-            return Pattern.compile(expression, Pattern.DOTALL);
-        } catch (PatternSyntaxException malformed) {
-            throw QueryException.badData("error parsing regexp: " + malformed.getMessage());
-        }
+        return new Matcher(name, kind, value, literal ? null : Regex.pattern(value, false, memory), isBound);
     }
 
     public String name() {

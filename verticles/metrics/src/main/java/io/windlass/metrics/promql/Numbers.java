@@ -3,7 +3,6 @@ package io.windlass.metrics.promql;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Numbers as Prometheus reads and writes them. */
@@ -23,13 +22,8 @@ public final class Numbers {
         if (!Double.isFinite(value)) {
             return number;
         }
-        BigDecimal shortest = new BigDecimal(plain(value)).stripTrailingZeros();
-        int exponent = shortest.precision() - shortest.scale() - 1;
-        if (exponent >= -4 && exponent < 6) {
-            return shortest.toPlainString() + (shortest.scale() > 0 ? "" : ".0");
-        }
-        return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()
-                + String.format(Locale.ROOT, "e%+03d", exponent);
+        String text = value == 0 ? "0" : general(value);
+        return text.contains(".") || text.contains("e") ? text : text + ".0";
     }
 
     /**
@@ -37,44 +31,50 @@ public final class Numbers {
      * huge.
      */
     public static String text(double value) {
-        return text(value, 1e-6, 1e21);
+        return isSpecial(value) ? plain(value) : text(shortest(value), -6, 21);
     }
 
     /** A number as messages of Prometheus have it, in Go's format {@code %g}. */
-    static String general(double value) {
-        return text(value, 1e-4, 1e6);
+    public static String general(double value) {
+        return isSpecial(value) ? plain(value) : text(shortest(value), -4, 6);
     }
 
-    /** The same with two digits, in Go's format {@code %.2g}. */
-    static String rough(double value) {
-        return Double.isFinite(value)
-                ? text(
-                        new BigDecimal(value)
-                                .round(new MathContext(2, RoundingMode.HALF_EVEN))
-                                .doubleValue(),
-                        1e-4,
-                        1e2)
-                : plain(value);
-    }
-
-    private static String text(double value, double tiny, double huge) {
-        double size = Math.abs(value);
-        if (size == 0 || (size >= tiny && size < huge) || !Double.isFinite(value)) {
-            return plain(value);
+    /** The same with {@code precision} digits, unless that is negative. */
+    public static String general(double value, int precision) {
+        if (precision < 0 || isSpecial(value)) {
+            return general(value);
         }
-        BigDecimal shortest = shortest(value);
-        String digits = shortest.unscaledValue().abs().toString();
-        int exponent = digits.length() - 1 - shortest.scale();
-        String fraction = digits.length() == 1 ? "" : "." + digits.substring(1);
-        String sign = exponent < 0 ? "-" : "+";
-        int distance = Math.abs(exponent);
-        return (value < 0 ? "-" : "")
-                + digits.charAt(0)
-                + fraction
-                + "e"
-                + sign
-                + (distance < 10 ? "0" : "")
-                + distance;
+        int digits = Math.max(1, precision);
+        return text(rounded(new BigDecimal(value), digits), -4, digits);
+    }
+
+    /** A number in Go's format {@code %e}. */
+    public static String scientific(BigDecimal value, int places) {
+        BigDecimal shown = rounded(value, places + 1);
+        int exponent = exponent(shown);
+        String digits = shown.movePointLeft(exponent)
+                .setScale(places, RoundingMode.HALF_EVEN)
+                .toPlainString();
+        return digits + (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
+    }
+
+    /** Writes no exponent from {@code least} to below {@code beyond}. */
+    private static String text(BigDecimal value, int least, int beyond) {
+        return exponent(value) >= least && exponent(value) < beyond
+                ? value.toPlainString()
+                : scientific(value, value.precision() - 1);
+    }
+
+    private static boolean isSpecial(double value) {
+        return value == 0 || !Double.isFinite(value);
+    }
+
+    private static BigDecimal rounded(BigDecimal value, int digits) {
+        return value.round(new MathContext(digits, RoundingMode.HALF_EVEN)).stripTrailingZeros();
+    }
+
+    private static int exponent(BigDecimal value) {
+        return value.precision() - value.scale() - 1;
     }
 
     /** A number as a decimal without an exponent. */

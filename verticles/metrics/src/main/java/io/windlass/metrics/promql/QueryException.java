@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import java.util.Locale;
+
 /** A failed query, with the error message of Prometheus. */
 public final class QueryException extends RuntimeException {
 
@@ -7,19 +9,13 @@ public final class QueryException extends RuntimeException {
 
     /** Reasons as the HTTP API names them in {@code errorType}. */
     public enum Kind {
-        BAD_DATA("bad_data"),
-        EXECUTION("execution"),
-        TIMEOUT("timeout"),
-        UNAVAILABLE("unavailable");
-
-        private final String word;
-
-        Kind(String word) {
-            this.word = word;
-        }
+        BAD_DATA,
+        EXECUTION,
+        TIMEOUT,
+        UNAVAILABLE;
 
         public String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 

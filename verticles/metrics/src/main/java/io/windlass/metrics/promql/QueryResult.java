@@ -2,6 +2,7 @@ package io.windlass.metrics.promql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The result of a query.
@@ -26,19 +27,13 @@ public record QueryResult(Type type, List<Series> series, String text, List<Stri
 
     /** Types of results, with their names in the HTTP API. */
     public enum Type {
-        SCALAR("scalar"),
-        VECTOR("vector"),
-        MATRIX("matrix"),
-        STRING("string");
-
-        private final String word;
-
-        Type(String word) {
-            this.word = word;
-        }
+        SCALAR,
+        VECTOR,
+        MATRIX,
+        STRING;
 
         public String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT);
         }
     }
 }

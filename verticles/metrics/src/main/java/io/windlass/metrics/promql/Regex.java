@@ -1,6 +1,7 @@
 package io.windlass.metrics.promql;
 
 import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public final class Regex {
      * @param isCapturing whether the texts of its groups are read
      * @throws QueryException if it is too large for any use
      */
-    static long bytesOf(String expression, boolean isCapturing) {
+    private static long bytesOf(String expression, boolean isCapturing) {
         long groups = 0;
         Deque<Long> groupStarts = new ArrayDeque<>();
         long size = 0;
@@ -64,7 +65,7 @@ public final class Regex {
 
         /** {@code memory} counts its bytes. */
         public Anchored(String expression, LongConsumer memory) {
-            this.pattern = Matcher.pattern(expression, true, memory);
+            this.pattern = pattern(expression, true, memory);
         }
 
         public boolean matches(String text) {
@@ -75,22 +76,18 @@ public final class Regex {
         public Optional<String> expand(String text, String template) {
             com.google.re2j.Matcher found = pattern.matcher(text);
             SampleBudget budget = new SampleBudget(RESULT_SAMPLES);
-            return found.matches()
-                    ? Optional.of(LabelFunctions.expand(template, found, pattern, budget))
-                    : Optional.empty();
+            return found.matches() ? Optional.of(Regex.expand(template, found, pattern, budget)) : Optional.empty();
         }
     }
 
     /** Whether {@code expression} matches a part of {@code text}. */
     public static boolean find(String expression, String text) {
-        return Matcher.pattern(expression, false, Matchers.limit())
-                .matcher(text)
-                .find();
+        return pattern(expression, false, Matchers.limit()).matcher(text).find();
     }
 
     /** Replaces each match; {@code replacement} may name groups, as {@code $1}. */
     public static String replaceAll(String expression, String replacement, String text) {
-        Pattern pattern = Matcher.pattern(expression, true, Matchers.limit());
+        Pattern pattern = pattern(expression, true, Matchers.limit());
         com.google.re2j.Matcher found = pattern.matcher(text);
         SampleBudget budget = new SampleBudget(RESULT_SAMPLES);
         StringBuilder result = new StringBuilder();
@@ -99,10 +96,64 @@ public final class Regex {
             // Go ignores an empty match right after another match.
             if (found.end() > copied || found.start() == 0) {
                 result.append(text, copied, found.start());
-                result.append(LabelFunctions.expand(replacement, found, pattern, budget));
+                result.append(expand(replacement, found, pattern, budget));
                 copied = found.end();
             }
         }
         return result.append(text, copied, text.length()).toString();
+    }
+
+    /** Puts groups in place of {@code $1}, {@code $name} and <code>${name}</code>, as Go does. */
+    static String expand(String template, com.google.re2j.Matcher found, Pattern pattern, SampleBudget budget) {
+        budget.takeText(template.length());
+        StringBuilder text = new StringBuilder();
+        int at = 0;
+        while (at < template.length()) {
+            char next = template.charAt(at++);
+            if (next != '$' || at == template.length()) {
+                text.append(next);
+                continue;
+            }
+            boolean braces = template.charAt(at) == '{';
+            int start = braces ? at + 1 : at;
+            int end = start;
+            while (end < template.length() && isWord(template.charAt(end))) {
+                end++;
+            }
+            boolean closed = !braces || (end < template.length() && template.charAt(end) == '}');
+            if (end > start && closed) {
+                String group = group(template.substring(start, end), found, pattern);
+                budget.takeText(group.length());
+                text.append(group);
+                at = braces ? end + 1 : end;
+            } else {
+                text.append('$');
+                at += template.charAt(at) == '$' ? 1 : 0;
+            }
+        }
+        return text.toString();
+    }
+
+    private static boolean isWord(char letter) {
+        return letter == '_' || (letter < 128 && Character.isLetterOrDigit(letter));
+    }
+
+    private static String group(String name, com.google.re2j.Matcher found, Pattern pattern) {
+        Integer number = pattern.namedGroups().get(name);
+        if (number == null && name.length() < 4 && name.chars().allMatch(Character::isDigit)) {
+            number = Integer.valueOf(name);
+        }
+        boolean there = number != null && number <= found.groupCount();
+        String group = there ? found.group(number) : null;
+        return group == null ? "" : group;
+    }
+
+    static Pattern pattern(String expression, boolean isCapturing, LongConsumer memory) {
+        memory.accept(bytesOf(expression, isCapturing));
+        try {
+            return Pattern.compile(expression, Pattern.DOTALL);
+        } catch (PatternSyntaxException malformed) {
+            throw QueryException.badData("error parsing regexp: " + malformed.getMessage());
+        }
     }
 }

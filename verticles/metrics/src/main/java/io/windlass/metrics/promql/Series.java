@@ -12,6 +12,8 @@ public final class Series {
     /** The NaN by which Prometheus marks the end of a series. */
     public static final long STALE = 0x7ff0000000000002L;
 
+    public static final double STALE_MARKER = Double.longBitsToDouble(STALE);
+
     /** The high bits of the NaNs that mark native histograms; arithmetic never produces them. */
     private static final long MARK = 0x7ffcL;
 

@@ -52,7 +52,7 @@ final class SetOperation {
             for (int i = 0; i < values.length; i++) {
                 values[i] = counterpart[i] == wanted ? values[i] : Column.ABSENT;
             }
-            Column result = new Column(column.labels(), column.unnamed(), values);
+            Column result = column.with(values);
             if (!result.isEmpty()) {
                 results.add(result);
             }

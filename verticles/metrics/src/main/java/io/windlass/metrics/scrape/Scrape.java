@@ -23,7 +23,7 @@ import java.util.Map;
  * marker, by which queries know at once that it has ended. Used by workers, one at a time.
  */
 public final class Scrape {
-    private static final double STALE = Double.longBitsToDouble(Series.STALE);
+
     private static final int SERIES_MAX = 200_000;
     private static final long RELABEL_NANOS = 30_000_000_000L;
     private static final byte[] DROPPED = {};
@@ -161,7 +161,7 @@ public final class Scrape {
     synchronized void ended(SampleStore store, long timeMillis) {
         isEnded = true;
         if (round > 0) {
-            endAll(store, timeMillis, STALE, 0);
+            endAll(store, timeMillis, Series.STALE_MARKER, 0);
         }
     }
 
@@ -288,7 +288,7 @@ public final class Scrape {
     private void end(SampleStore store, SampleBatch batch, String series, Known one, long time) {
         if (one.isTracked) {
             batch.series(one.key, 0, one.key.length);
-            batch.add(time, STALE);
+            batch.add(time, Series.STALE_MARKER);
         }
         store.countCache(-bytes(series, one), target.isOwn());
     }
@@ -308,7 +308,7 @@ public final class Scrape {
         }
         figures.forEach((name, value) -> {
             batch.series(target.labels().with(Labels.METRIC, name));
-            batch.add(time, Series.isStale(up) ? STALE : value.doubleValue());
+            batch.add(time, Series.isStale(up) ? Series.STALE_MARKER : value.doubleValue());
         });
         counts = new Counts();
     }

@@ -4,7 +4,6 @@ import io.windlass.kernel.endpoint.Principal;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The addresses that the requests of a tenant may reach.
@@ -17,11 +16,23 @@ public record AddressPolicy(List<Network> listed, boolean isLocal) {
     /** The metadata services of AWS and Alibaba Cloud that are outside the link-local ranges. */
     private static final List<Network> METADATA = Network.all("fd00:ec2::254", "100.100.100.200");
 
-/** All of IPv4, and the global unicast addresses of IPv6. */
-private static final List<Network> GLOBAL = Network.all("0.0.0.0/0", "2000::/3");
+    /** All of IPv4, and the global unicast addresses of IPv6. */
+    private static final List<Network> GLOBAL = Network.all("0.0.0.0/0", "2000::/3");
 
-/** The private and reserved networks among those; the last two tunnel to IPv4 addresses. */
-private static final List<Network> RESERVED = Network.all("0.0.0.0/8","10.0.0.0/8","100.64.0.0/10","127.0.0.0/8","169.254.0.0/16","172.16.0.0/12","192.0.0.0/24","192.168.0.0/16","198.18.0.0/15","224.0.0.0/3","2001::/32","2002::/16");
+    /** The private and reserved networks among those; the last two tunnel to IPv4 addresses. */
+    private static final List<Network> RESERVED = Network.all(
+            "0.0.0.0/8",
+            "10.0.0.0/8",
+            "100.64.0.0/10",
+            "127.0.0.0/8",
+            "169.254.0.0/16",
+            "172.16.0.0/12",
+            "192.0.0.0/24",
+            "192.168.0.0/16",
+            "198.18.0.0/15",
+            "224.0.0.0/3",
+            "2001::/32",
+            "2002::/16");
 
     /** The reason why {@code tenant} may not reach {@code address}. */
     public Optional<String> refusal(int tenant, InetAddress address) {
@@ -36,7 +47,7 @@ private static final List<Network> RESERVED = Network.all("0.0.0.0/8","10.0.0.0/
                 : Optional.of("is not a public IP address, nor in outbound.networks");
     }
 
-    
-
-static boolean isPublic(InetAddress address) { return Network.isIn(GLOBAL, address) && !Network.isIn(RESERVED, address); }
+    static boolean isPublic(InetAddress address) {
+        return Network.isIn(GLOBAL, address) && !Network.isIn(RESERVED, address);
+    }
 }

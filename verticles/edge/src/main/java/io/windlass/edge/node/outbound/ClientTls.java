@@ -1,12 +1,10 @@
 package io.windlass.edge.node.outbound;
 
-import io.vertx.core.net.KeyCertOptions;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.SSLContext;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
@@ -14,6 +12,8 @@ import io.windlass.kernel.effect.HttpOptions.Tls;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -49,15 +49,18 @@ final class ClientTls {
     }
 
     /** Makes blocking sockets with the authorities and the key of {@code options}. */
-static SSLSocketFactory sockets(Vertx vertx, ClientSSLOptions options) throws Exception {
-KeyCertOptions key = options.getKeyCertOptions();
-TrustOptions trust = options.getTrustOptions();
-SSLContext context = SSLContext.getInstance("TLS");
-context.init(key == null ? null : key.getKeyManagerFactory(vertx).getKeyManagers(), trust == null ? null : trust.getTrustManagerFactory(vertx).getTrustManagers(), null);
-return context.getSocketFactory();
-}
+    static SSLSocketFactory sockets(Vertx vertx, ClientSSLOptions options) throws Exception {
+        KeyCertOptions key = options.getKeyCertOptions();
+        TrustOptions trust = options.getTrustOptions();
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                key == null ? null : key.getKeyManagerFactory(vertx).getKeyManagers(),
+                trust == null ? null : trust.getTrustManagerFactory(vertx).getTrustManagers(),
+                null);
+        return context.getSocketFactory();
+    }
 
-/** Authorities that stay equal when Vert.x copies the options. */
+    /** Authorities that stay equal when Vert.x copies the options. */
     private record Uncopied(TrustOptions trust) implements TrustOptions {
         @Override
         public TrustOptions copy() {

@@ -1,17 +1,15 @@
 package io.windlass.edge.node.outbound;
 
-import java.net.InetSocketAddress;
-import java.util.stream.Stream;
-import java.util.List;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
-import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A range of IP addresses in CIDR notation, such as {@code 10.0.0.0/8}. */
 public record Network(InetAddress start, int bits) {
@@ -29,15 +27,21 @@ public record Network(InetAddress start, int bits) {
             return Optional.empty();
         }
         InetAddress start = NetUtil.createInetAddressFromIpAddressString(parts.group(1));
-if (start == null) { return Optional.empty(); }
-int all = start.getAddress().length * Byte.SIZE;
-int bits = parts.group(2) == null ? all : Integer.parseInt(parts.group(2));
-return bits <= all ? Optional.of(new Network(start, bits)) : Optional.empty();
-}
+        if (start == null) {
+            return Optional.empty();
+        }
+        int all = start.getAddress().length * Byte.SIZE;
+        int bits = parts.group(2) == null ? all : Integer.parseInt(parts.group(2));
+        return bits <= all ? Optional.of(new Network(start, bits)) : Optional.empty();
+    }
 
-static List<Network> all(String... ranges) { return Stream.of(ranges).map(text -> read(text).orElseThrow()).toList(); }
+    static List<Network> all(String... ranges) {
+        return Stream.of(ranges).map(text -> read(text).orElseThrow()).toList();
+    }
 
-static boolean isIn(List<Network> networks, InetAddress address) {
-return networks.stream().map(network -> new IpSubnetFilterRule(network.start, network.bits, IpFilterRuleType.ACCEPT)).anyMatch(rule -> rule.matches(new InetSocketAddress(address, 0)));
-}
+    static boolean isIn(List<Network> networks, InetAddress address) {
+        return networks.stream()
+                .map(network -> new IpSubnetFilterRule(network.start, network.bits, IpFilterRuleType.ACCEPT))
+                .anyMatch(rule -> rule.matches(new InetSocketAddress(address, 0)));
+    }
 }

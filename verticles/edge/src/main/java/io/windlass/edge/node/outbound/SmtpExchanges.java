@@ -1,22 +1,20 @@
 package io.windlass.edge.node.outbound;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
-import io.vertx.core.WorkerExecutor;
-import io.vertx.core.Promise;
-import io.windlass.kernel.effect.HttpOptions;
-import io.windlass.kernel.endpoint.Principal;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
+import io.vertx.core.WorkerExecutor;
 import io.windlass.kernel.effect.CallResult;
+import io.windlass.kernel.effect.HttpOptions;
 import io.windlass.kernel.effect.MailCall;
+import io.windlass.kernel.endpoint.Principal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Sends mail over few connections to each relay, since relays refuse more. On one event loop. */
 final class SmtpExchanges {
@@ -24,12 +22,12 @@ final class SmtpExchanges {
     private static final int CONNECTIONS_MAX = 3;
 
     private static final int WORKERS = 16;
-private static final long TIMEOUT_SECONDS = 25;
+    private static final long TIMEOUT_SECONDS = 25;
 
     private final Vertx vertx;
     private final Egress egress;
     private final WorkerExecutor ownerWorkers;
-private final WorkerExecutor tenantWorkers;
+    private final WorkerExecutor tenantWorkers;
 
     /** The unfinished mails of a tenant to a relay that no other one waits for. */
     private final Map<List<Object>, Deque<Future<CallResult>>> last = new HashMap<>();
@@ -38,12 +36,12 @@ private final WorkerExecutor tenantWorkers;
         this.vertx = vertx;
         this.egress = egress;
         this.ownerWorkers = vertx.createSharedWorkerExecutor("mail", WORKERS);
-this.tenantWorkers = vertx.createSharedWorkerExecutor("mail-of-tenants", WORKERS);
+        this.tenantWorkers = vertx.createSharedWorkerExecutor("mail-of-tenants", WORKERS);
     }
 
     Future<CallResult> send(MailCall call) {
         boolean isOwner = call.tenant() == Principal.OWNER;
-List<Object> relay = isOwner ? List.of(call.relay().host(), call.relay().port()) : List.of(call.tenant());
+        List<Object> relay = isOwner ? List.of(call.relay().host(), call.relay().port()) : List.of(call.tenant());
         Deque<Future<CallResult>> mails = last.computeIfAbsent(relay, first -> new ArrayDeque<>());
         Future<?> turn = mails.size() < CONNECTIONS_MAX ? Future.succeededFuture() : mails.remove();
         Future<CallResult> result = send(call, turn, isOwner ? ownerWorkers : tenantWorkers);
@@ -55,15 +53,20 @@ List<Object> relay = isOwner ? List.of(call.relay().host(), call.relay().port())
         });
     }
 
-/** Sends the mail once {@code turn} has ended; the wait counts towards its time. */
-private Future<CallResult> send(MailCall call, Future<?> turn, WorkerExecutor workers) {
-MailCall.Relay relay = call.relay();
-HttpOptions.Login secrets = new HttpOptions.Basic(relay.login().secret(), relay.login().password());
-HttpOptions named = new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), /* followsRedirects= */ false);
-Promise<CallResult> end = Promise.promise();
-return turn.transform(over -> SecretFiles.read(vertx, call.tenant(), named))
-.map(files -> new SmtpExchange(call, files, end.future()))
-.compose(exchange -> egress.reachable(call.tenant(), relay.host()).compose(addresses -> workers.executeBlocking(() -> exchange.run(vertx, egress, addresses), /* ordered= */ false)))
-.timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).onComplete(end);
-}
+    /** Sends the mail once {@code turn} has ended; the wait counts towards its time. */
+    private Future<CallResult> send(MailCall call, Future<?> turn, WorkerExecutor workers) {
+        MailCall.Relay relay = call.relay();
+        HttpOptions.Login secrets =
+                new HttpOptions.Basic(relay.login().secret(), relay.login().password());
+        HttpOptions named =
+                new HttpOptions(Optional.of(secrets), List.of(), relay.tls(), /* followsRedirects= */ false);
+        Promise<CallResult> end = Promise.promise();
+        return turn.transform(over -> SecretFiles.read(vertx, call.tenant(), named))
+                .map(files -> new SmtpExchange(call, files, end.future()))
+                .compose(exchange -> egress.reachable(call.tenant(), relay.host())
+                        .compose(addresses -> workers.executeBlocking(
+                                () -> exchange.run(vertx, egress, addresses), /* ordered= */ false)))
+                .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onComplete(end);
+    }
 }

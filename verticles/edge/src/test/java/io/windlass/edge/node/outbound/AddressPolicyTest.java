@@ -1,9 +1,9 @@
 package io.windlass.edge.node.outbound;
 
-import java.net.UnknownHostException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -49,15 +49,19 @@ class AddressPolicyTest {
         }
     }
 
-@Test void aNetworkHasTheAddressesThatDifferOnlyBehindItsPrefix() throws UnknownHostException {
-for (String text : List.of("10.1.2.3", "203.0.113.9", "2001:db8::1", "fd12::1")) {
-InetAddress start = Network.read(text).orElseThrow().start();
-int all = start.getAddress().length * Byte.SIZE;
-for (int flipped = 0; flipped < all; flipped++) {
-byte[] other = start.getAddress();
-other[flipped / 8] ^= (byte) (0x80 >> (flipped % 8));
-for (int bits = 0; bits <= all; bits++) {
-boolean isIn = Network.isIn(List.of(new Network(start, bits)), InetAddress.getByAddress(other));
-assertEquals(flipped >= bits, isIn, text + "/" + bits + ", bit " + flipped);
-}}}}
+    @Test
+    void aNetworkHasTheAddressesThatDifferOnlyBehindItsPrefix() throws UnknownHostException {
+        for (String text : List.of("10.1.2.3", "203.0.113.9", "2001:db8::1", "fd12::1")) {
+            InetAddress start = Network.read(text).orElseThrow().start();
+            int all = start.getAddress().length * Byte.SIZE;
+            for (int flipped = 0; flipped < all; flipped++) {
+                byte[] other = start.getAddress();
+                other[flipped / 8] ^= (byte) (0x80 >> (flipped % 8));
+                for (int bits = 0; bits <= all; bits++) {
+                    boolean isIn = Network.isIn(List.of(new Network(start, bits)), InetAddress.getByAddress(other));
+                    assertEquals(flipped >= bits, isIn, text + "/" + bits + ", bit " + flipped);
+                }
+            }
+        }
+    }
 }

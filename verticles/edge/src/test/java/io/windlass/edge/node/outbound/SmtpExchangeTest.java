@@ -192,13 +192,14 @@ class SmtpExchangeTest {
         assertEquals("0 the replies of the relay are too long", send(Security.NONE));
         relay.greeting = "HTTP/1.1 400 Bad Request";
         assertEquals("0 the server does not speak SMTP", send(Security.NONE));
-        }
+    }
 
-@Test void textAheadOfTheHandshakeDoesNotPassForAReply() {
+    @Test
+    void textAheadOfTheHandshakeDoesNotPassForAReply() {
         relay.tls = ownCertificate;
         relay.goAhead = "220 go ahead\r\n250 early";
         trust(pem, "", false);
-assertEquals("200", send(Security.STARTTLS));
-assertEquals(List.of("secure\n" + LETTER), relay.letters);
+        assertEquals("200", send(Security.STARTTLS));
+        assertEquals(List.of("secure\n" + LETTER), relay.letters);
     }
 }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 /** One destination of a receiver, such as an item of {@code slack_configs}. Immutable. */
 public final class Integration {
-    private static final int ID_CHARS = 16;
 
     /** The alerts of one mail. Its text stays within the limits of templates and of relays. */
     private static final int MAIL_CHARS_MAX = 2_000_000;
@@ -95,7 +94,7 @@ public final class Integration {
         String identity = String.join("\n", group.receiver(), group.key(), group.sequence(), key, draft.to());
         long at = group.now() + draft.delayMillis();
         return new Notification(
-                "msg_" + Texts.sha256(identity).substring(0, ID_CHARS),
+                "msg_" + Texts.digest(identity),
                 channel.way(),
                 group.key(),
                 group.receiver(),

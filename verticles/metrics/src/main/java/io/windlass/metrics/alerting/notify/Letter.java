@@ -1,10 +1,10 @@
 package io.windlass.metrics.alerting.notify;
 
-import jakarta.mail.internet.MimeUtility;
-import jakarta.mail.internet.InternetAddress;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.MailCall;
 import io.windlass.metrics.alerting.notify.Channel.Attempt;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -26,10 +26,9 @@ import java.util.regex.Pattern;
 record Letter(String from, String to, String subject, Map<String, String> headers, String text, String html) {
 
     /** RFC 5322 allows lines of 998 characters, the name of a header included. */
-static final int LINE_CHARS_MAX = 900;
+    static final int LINE_CHARS_MAX = 900;
 
-
-private static final int RECIPIENTS_MAX = 50;
+    private static final int RECIPIENTS_MAX = 50;
 
     private static final String ADDRESS = "[^\\s\\p{Cntrl}@<>,;\"]{1,64}@[A-Za-z0-9.-]{1,200}";
 
@@ -42,7 +41,9 @@ private static final int RECIPIENTS_MAX = 50;
                     + ")(?:\\s*+\\([^()]{0,200}+\\))?)\\s*+(?:,\\s*+|$)");
 
     private record Mailbox(String name, String address) {
-        String header() throws IOException { return name.isEmpty() ? address : new InternetAddress(address, name, Mime.CHARSET).toString(); }
+        String header() throws IOException {
+            return name.isEmpty() ? address : new InternetAddress(address, name, Mime.CHARSET).toString();
+        }
     }
 
     /**
@@ -91,28 +92,32 @@ private static final int RECIPIENTS_MAX = 50;
         all.put("Subject", header("Subject", subject));
         all.put("Message-ID", "<" + attempt.message().id() + "@" + domain + ">");
         all.put("X-Message-Id", attempt.message().id());
-        
-for (Map.Entry<String, String> given : headers.entrySet()) { all.put(given.getKey(), header(given.getKey(), given.getValue())); }
+
+        for (Map.Entry<String, String> given : headers.entrySet()) {
+            all.put(given.getKey(), header(given.getKey(), given.getValue()));
+        }
         return new MailCall(
                 own.isPresent() ? attempt.tenant() : HttpCall.OF_SETTINGS,
                 relay,
                 sender.address(),
                 recipients.stream().map(Mailbox::address).toList(),
                 Mime.content(all, text, html));
-}
+    }
 
-private static String header(List<Mailbox> mailboxes) throws IOException {
-List<String> all = new ArrayList<>();
-for (Mailbox mailbox : mailboxes) { all.add(mailbox.header()); }
-return String.join(",\n ", all);
-}
+    private static String header(List<Mailbox> mailboxes) throws IOException {
+        List<String> all = new ArrayList<>();
+        for (Mailbox mailbox : mailboxes) {
+            all.add(mailbox.header());
+        }
+        return String.join(",\n ", all);
+    }
 
-private static String header(String name, String value) throws IOException {
-String encoded = MimeUtility.encodeText(value, Mime.CHARSET, "B");
-if (encoded.equals(value)) {
-// Text that looks like an encoded word must not be decoded by the reader.
-return value.replace("=?", "= ?");
-}
-return name.matches("(?i)from|to|cc|reply-to") ? header(mailboxes(value)) : encoded.replace(" ", "\n ");
-}
+    private static String header(String name, String value) throws IOException {
+        String encoded = MimeUtility.encodeText(value, Mime.CHARSET, "B");
+        if (encoded.equals(value)) {
+            // Text that looks like an encoded word must not be decoded by the reader.
+            return value.replace("=?", "= ?");
+        }
+        return name.matches("(?i)from|to|cc|reply-to") ? header(mailboxes(value)) : encoded.replace(" ", "\n ");
+    }
 }

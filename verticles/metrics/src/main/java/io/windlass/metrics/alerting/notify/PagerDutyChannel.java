@@ -43,7 +43,7 @@ final class PagerDutyChannel implements Channel {
     private final List<Map<String, String>> images;
     private final List<Map<String, String>> links;
 
-    private PagerDutyChannel(Section config, Defaults defaults) {
+    PagerDutyChannel(Section config, Defaults defaults) {
         this.url = config.has("url") ? HttpConfig.url(config, "url") : defaults.pagerDutyUrl();
         this.routingKey = routingKey(config, defaults);
         this.http = defaults.http(config);
@@ -61,10 +61,6 @@ final class PagerDutyChannel implements Channel {
         }
         Section given = config.section("details");
         details.putAll(defaults.fields(given, given.names()));
-    }
-
-    static PagerDutyChannel read(Section config, Defaults defaults) {
-        return new PagerDutyChannel(config, defaults);
     }
 
     private static Secret routingKey(Section config, Defaults defaults) {

@@ -25,7 +25,7 @@ public final class Receivers {
     private static final List<Kind> KINDS = List.of(
             new Kind("webhook", true, WebhookChannel::read),
             new Kind("email", false, EmailChannel::read),
-            new Kind("pagerduty", true, PagerDutyChannel::read),
+            new Kind("pagerduty", true, PagerDutyChannel::new),
             new Kind("slack", false, SlackChannel::read));
 
     private static final Set<String> SECRET = Set.of(

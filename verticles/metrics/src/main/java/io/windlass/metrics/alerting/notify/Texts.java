@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Fits texts to the fields of other services. */
-final class Texts {
+public final class Texts {
     private Texts() {}
 
     /** At most {@code most} code points, of which the last is an ellipsis if some are missing. */
@@ -19,6 +19,11 @@ final class Texts {
     /** One line: a line break would begin another header of a mail, or forge a line of the log. */
     static String line(String text, int most) {
         return cut(text.replaceAll("\\p{Cntrl}", " ").strip(), most);
+    }
+
+    /** A short hash, which names an entry of the log. */
+    public static String digest(String text) {
+        return sha256(text).substring(0, 16);
     }
 
     static String sha256(String text) {

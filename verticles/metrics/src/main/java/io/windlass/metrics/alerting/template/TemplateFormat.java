@@ -3,7 +3,6 @@ package io.windlass.metrics.alerting.template;
 import io.vertx.core.json.Json;
 import io.windlass.metrics.promql.Numbers;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +102,7 @@ final class TemplateFormat {
     private static String decimal(char verb, int precision, double value) {
         int places = precision < 0 ? USUAL_PRECISION : precision;
         if ("fFeEgGv".indexOf(verb) < 0) {
-            return wrongVerb(verb, "float64", general(value, precision));
+            return wrongVerb(verb, "float64", Numbers.general(value, precision));
         }
         if (!Double.isFinite(value)) {
             return Numbers.plain(value);
@@ -111,45 +110,17 @@ final class TemplateFormat {
         BigDecimal size = new BigDecimal(Math.abs(value));
         String text = switch (Character.toLowerCase(verb)) {
             case 'f' -> size.setScale(places, RoundingMode.HALF_EVEN).toPlainString();
-            case 'e' -> scientific(rounded(size, places + 1), places);
-            default -> general(Math.abs(value), precision);
+            case 'e' -> Numbers.scientific(size, places);
+            default -> Numbers.general(Math.abs(value), precision);
         };
         return (value < 0 ? "-" : "") + (Character.isUpperCase(verb) ? text.toUpperCase(Locale.ROOT) : text);
-    }
-
-    /** Go's {@code %g}; a negative {@code precision} gives the shortest exact form. */
-    static String general(double value, int precision) {
-        if (value == 0 || !Double.isFinite(value)) {
-            return Numbers.plain(value);
-        }
-        int digits = precision < 0 ? USUAL_PRECISION : Math.max(1, precision);
-        BigDecimal shown = precision < 0
-                ? new BigDecimal(Numbers.plain(value)).stripTrailingZeros()
-                : rounded(new BigDecimal(value), digits).stripTrailingZeros();
-        return exponent(shown) < -4 || exponent(shown) >= digits
-                ? scientific(shown, shown.precision() - 1)
-                : shown.toPlainString();
-    }
-
-    private static BigDecimal rounded(BigDecimal value, int digits) {
-        return value.round(new MathContext(digits, RoundingMode.HALF_EVEN));
-    }
-
-    private static int exponent(BigDecimal value) {
-        return value.precision() - value.scale() - 1;
-    }
-
-    private static String scientific(BigDecimal value, int places) {
-        int exponent = exponent(value);
-        BigDecimal digits = value.movePointLeft(exponent).setScale(places, RoundingMode.HALF_EVEN);
-        return digits.toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
     }
 
     /** Four significant digits with a metric prefix, or with a binary one if base is 1024. */
     static String humanize(double value, int base) {
         double size = Math.abs(value);
         if (value == 0 || !Double.isFinite(value) || (size < 1 && base == 1024)) {
-            return general(value, 4);
+            return Numbers.general(value, 4);
         }
         double shown = value;
         String prefix = "";
@@ -160,7 +131,7 @@ final class TemplateFormat {
             prefix = base == 1024 ? next + "i" : next;
             shown = size < 1 ? shown * base : shown / base;
         }
-        return general(shown, 4) + prefix;
+        return Numbers.general(shown, 4) + prefix;
     }
 
     static String humanizeDuration(double seconds) {

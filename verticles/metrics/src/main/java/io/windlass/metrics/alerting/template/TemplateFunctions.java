@@ -1,8 +1,9 @@
 package io.windlass.metrics.alerting.template;
 
 import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.Escapes;
+import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.Regex;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ final class TemplateFunctions {
         define("print", 0, ANY, all -> print(all, false));
         define("println", 0, ANY, all -> print(all, true) + "\n");
         define("printf", 1, ANY, all -> TemplateFormat.printf(text(all, 0), all.subList(1, all.size())));
-        define("urlquery", 0, ANY, all -> escapedForUrl(print(all, false)));
+        define("urlquery", 0, ANY, all -> Escapes.forUrl(print(all, false)));
         define("html", 0, ANY, all -> escapedForHtml(print(all, false)));
         define("js", 0, ANY, all -> escapedForScript(print(all, false)));
     }
@@ -81,7 +82,7 @@ final class TemplateFunctions {
     private static void defineNumbers() {
         ofNumber("humanize", value -> TemplateFormat.humanize(value, 1000));
         ofNumber("humanize1024", value -> TemplateFormat.humanize(value, 1024));
-        ofNumber("humanizePercentage", value -> TemplateFormat.general(value * 100, 4) + "%");
+        ofNumber("humanizePercentage", value -> Numbers.general(value * 100, 4) + "%");
         ofNumber("humanizeDuration", TemplateFormat::humanizeDuration);
         ofNumber("humanizeTimestamp", TemplateFunctions::timestamp);
         ofNumber("toTime", TemplateTimes::time);
@@ -97,9 +98,9 @@ final class TemplateFunctions {
         ofText("stripPort", TemplateFunctions::stripPort);
         ofText("stripDomain", TemplateFunctions::stripDomain);
         ofText("parseDuration", TemplateFunctions::seconds);
-        ofText("urlQueryEscape", TemplateFunctions::escapedForUrl);
-        ofText("graphLink", query -> "/graph?g0.expr=" + escapedForUrl(query) + "&g0.tab=0");
-        ofText("tableLink", query -> "/graph?g0.expr=" + escapedForUrl(query) + "&g0.tab=1");
+        ofText("urlQueryEscape", Escapes::forUrl);
+        ofText("graphLink", query -> "/graph?g0.expr=" + Escapes.forUrl(query) + "&g0.tab=0");
+        ofText("tableLink", query -> "/graph?g0.expr=" + Escapes.forUrl(query) + "&g0.tab=1");
         define("match", 2, 2, all -> Regex.find(text(all, 0), text(all, 1)));
         define("reReplaceAll", 3, 3, all -> Regex.replaceAll(text(all, 0), text(all, 1), text(all, 2)));
         ALL.put("externalURL", new Definition(0, 0, (all, scope) -> scope.externalUrl()));
@@ -310,12 +311,6 @@ final class TemplateFunctions {
         boolean isNumeric =
                 IPV4.matcher(address).matches() || stripPort(address).contains(":");
         return isNumeric ? address : address.replaceFirst("\\.[^:]*", "");
-    }
-
-    private static String escapedForUrl(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8)
-                .replace("*", "%2A")
-                .replace("%7E", "~");
     }
 
     static String escapedForHtml(String text) {

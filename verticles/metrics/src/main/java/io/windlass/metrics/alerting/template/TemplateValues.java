@@ -1,5 +1,6 @@
 package io.windlass.metrics.alerting.template;
 
+import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.Series;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -43,7 +44,7 @@ final class TemplateValues {
             return markup.html();
         }
         if (value instanceof Double number) {
-            return TemplateFormat.general(number, -1);
+            return Numbers.general(number);
         }
         if (value instanceof ZonedDateTime time) {
             return TemplateTimes.text(time);

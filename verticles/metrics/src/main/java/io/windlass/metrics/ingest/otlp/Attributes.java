@@ -1,20 +1,17 @@
 package io.windlass.metrics.ingest.otlp;
 
-import java.util.stream.Collectors;
-import java.util.function.UnaryOperator;
-import java.util.List;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.promql.Numbers;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Reads the attributes of one resource or data point as texts. Lists and maps become JSON.
@@ -32,15 +29,18 @@ final class Attributes {
 
     /** The attributes whose keys are wanted, sorted by key. */
     static Map<String, String> read(List<KeyValue> attributes, Predicate<String> wanted) {
-Map<String, String> all = new TreeMap<>();
-long bytes = 0;
-for (KeyValue attribute : attributes) {
-if (wanted.test(attribute.getKey())) {
-bytes += LABEL_BYTES + attribute.getSerializedSize();
-if (bytes > BYTES_MAX) { throw new Untranslatable("the attributes have more than 48 KiB"); }
-all.put(attribute.getKey(), text(attribute.getValue(), 0));
-}}
-return all;
+        Map<String, String> all = new TreeMap<>();
+        long bytes = 0;
+        for (KeyValue attribute : attributes) {
+            if (wanted.test(attribute.getKey())) {
+                bytes += LABEL_BYTES + attribute.getSerializedSize();
+                if (bytes > BYTES_MAX) {
+                    throw new Untranslatable("the attributes have more than 48 KiB");
+                }
+                all.put(attribute.getKey(), text(attribute.getValue(), 0));
+            }
+        }
+        return all;
     }
 
     /** Joins the values of keys that give the same label with semicolons. */
@@ -55,20 +55,26 @@ return all;
             throw new Untranslatable("an attribute is nested more than " + DEPTH_MAX + " deep");
         }
         UnaryOperator<String> string = text -> depth == 0 ? text : quoted(text);
-return switch (value.getValueCase()) {
-case STRING_VALUE -> string.apply(value.getStringValue());
-case BYTES_VALUE -> string.apply(Base64.getEncoder().encodeToString(value.getBytesValue().toByteArray()));
-case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
-case INT_VALUE -> Long.toString(value.getIntValue());
-case DOUBLE_VALUE -> Numbers.text(value.getDoubleValue());
-case ARRAY_VALUE -> value.getArrayValue().getValuesList().stream().map(item -> text(item, depth + 1)).collect(Collectors.joining(",", "[", "]"));
-case KVLIST_VALUE -> map(value.getKvlistValue().getValuesList(), depth + 1);
-default -> depth == 0 ? "" : "null";
-};}
+        return switch (value.getValueCase()) {
+            case STRING_VALUE -> string.apply(value.getStringValue());
+            case BYTES_VALUE ->
+                string.apply(
+                        Base64.getEncoder().encodeToString(value.getBytesValue().toByteArray()));
+            case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
+            case INT_VALUE -> Long.toString(value.getIntValue());
+            case DOUBLE_VALUE -> Numbers.text(value.getDoubleValue());
+            case ARRAY_VALUE ->
+                value.getArrayValue().getValuesList().stream()
+                        .map(item -> text(item, depth + 1))
+                        .collect(Collectors.joining(",", "[", "]"));
+            case KVLIST_VALUE -> map(value.getKvlistValue().getValuesList(), depth + 1);
+            default -> depth == 0 ? "" : "null";
+        };
+    }
 
-private static String map(List<KeyValue> members, int depth) {
-Map<String, String> sorted = new TreeMap<>();
-members.forEach(member -> sorted.put(member.getKey(), text(member.getValue(), depth)));
+    private static String map(List<KeyValue> members, int depth) {
+        Map<String, String> sorted = new TreeMap<>();
+        members.forEach(member -> sorted.put(member.getKey(), text(member.getValue(), depth)));
         StringJoiner json = new StringJoiner(",", "{", "}");
         sorted.forEach((key, value) -> json.add(quoted(key) + ":" + value));
         return json.toString();

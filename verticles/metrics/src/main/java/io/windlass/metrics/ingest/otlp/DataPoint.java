@@ -1,12 +1,11 @@
 package io.windlass.metrics.ingest.otlp;
 
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.DataPointFlags;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
-import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
-import java.util.Map;
-import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.promql.BucketCounts;
 import io.windlass.metrics.promql.Histogram;
@@ -15,7 +14,7 @@ import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.Series;
 import io.windlass.metrics.tsdb.SampleBatch;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -31,64 +30,67 @@ final class DataPoint {
     /** The threshold that Prometheus gives a histogram of OTLP. */
     private static final double THRESHOLD = 1e-128;
 
-    private static final double STALE = Double.longBitsToDouble(Series.STALE);
-
     private final Map<String, String> shared;
-private final SampleBatch batch;
-private final Consumer<Labels> series;
-private long timeMillis;
-private boolean isStale;
+    private final SampleBatch batch;
+    private final Consumer<Labels> series;
+    private long timeMillis;
+    private boolean isStale;
 
-/**
- * Prepares to translate a point.
- *
- * @param shared the labels of its metric and its resource
- * @param series names the series of the next samples of {@code batch}
- */
-DataPoint(Map<String, String> shared, SampleBatch batch, Consumer<Labels> series) { this.shared = shared; this.batch = batch; this.series = series; }
+    /**
+     * Prepares to translate a point.
+     *
+     * @param shared the labels of its metric and its resource
+     * @param series names the series of the next samples of {@code batch}
+     */
+    DataPoint(Map<String, String> shared, SampleBatch batch, Consumer<Labels> series) {
+        this.shared = shared;
+        this.batch = batch;
+        this.series = series;
+    }
 
-long timeMillis() { return timeMillis; }
+    long timeMillis() {
+        return timeMillis;
+    }
 
-/** Adds all samples and returns the point's labels, or throws {@link Untranslatable} before the first. */
-Labels add(PointKind kind, Object point) {
-return switch (kind) {
-case GAUGE, SUM -> number((NumberDataPoint) point);
-case HISTOGRAM -> histogram((HistogramDataPoint) point);
-case EXPONENTIAL -> exponential((ExponentialHistogramDataPoint) point);
-case SUMMARY -> summary((SummaryDataPoint) point);
-};}
+    /** Adds all samples and returns the point's labels, or throws {@link Untranslatable} before the first. */
+    Labels add(PointKind kind, Object point) {
+        return switch (kind) {
+            case GAUGE, SUM -> number((NumberDataPoint) point);
+            case HISTOGRAM -> histogram((HistogramDataPoint) point);
+            case EXPONENTIAL -> exponential((ExponentialHistogramDataPoint) point);
+            case SUMMARY -> summary((SummaryDataPoint) point);
+        };
+    }
 
-private Labels begin(List<KeyValue> attributes, long timeNanos, int flags) {
-timeMillis = Long.divideUnsigned(timeNanos, NANOS);
-isStale = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
-Map<String, String> labels = Attributes.labels(Attributes.read(attributes, key -> true));
-labels.putAll(shared);
-return Labels.of(labels);
-}
+    private Labels begin(List<KeyValue> attributes, long timeNanos, int flags) {
+        timeMillis = Long.divideUnsigned(timeNanos, NANOS);
+        isStale = (flags & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
+        Map<String, String> labels = Attributes.labels(Attributes.read(attributes, key -> true));
+        labels.putAll(shared);
+        return Labels.of(labels);
+    }
 
-private void sample(Labels labels, double value) {
+    private void sample(Labels labels, double value) {
         series.accept(labels);
-        batch.add(timeMillis, isStale ? STALE : value);
+        batch.add(timeMillis, isStale ? Series.STALE_MARKER : value);
     }
 
     private static Labels suffixed(Labels labels, String suffix) {
         return labels.with(Labels.METRIC, labels.metric() + suffix);
     }
 
-    
-
     private Labels number(NumberDataPoint point) {
-Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
-        
+        Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+
         if (!isStale && !point.hasAsInt() && !point.hasAsDouble()) {
             throw new Untranslatable("a data point has no value");
         }
         sample(labels, point.hasAsInt() ? (double) point.getAsInt() : point.getAsDouble());
-return labels;
+        return labels;
     }
 
     private Labels histogram(HistogramDataPoint point) {
-Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
         List<Long> counts = buckets(point.getBucketCountsList());
         List<Double> bounds = buckets(point.getExplicitBoundsList());
         if (!counts.isEmpty() && counts.size() != bounds.size() + 1) {
@@ -105,21 +107,23 @@ Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.
             sample(bucket.with("le", Numbers.plain(bounds.get(i))), below);
         }
         sample(bucket.with("le", "+Inf"), Fields.unsigned(point.getCount()));
-return labels;
+        return labels;
     }
 
     private Labels summary(SummaryDataPoint point) {
-Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
         sample(suffixed(labels, "_sum"), point.getSum());
         sample(suffixed(labels, "_count"), Fields.unsigned(point.getCount()));
-        for (var quantile : point.getQuantileValuesList()) { sample(labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue()); }
-return labels;
+        for (var quantile : point.getQuantileValuesList()) {
+            sample(labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue());
+        }
+        return labels;
     }
 
     private Labels exponential(ExponentialHistogramDataPoint point) {
-Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
+        Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.getFlags());
         if (isStale) {
-            sample(labels, STALE);
+            sample(labels, Series.STALE_MARKER);
             return labels;
         }
         int scale = point.getScale();
@@ -138,7 +142,7 @@ Labels labels = begin(point.getAttributesList(), point.getTimeUnixNano(), point.
                 false);
         series.accept(labels);
         batch.add(timeMillis, histogram);
-return labels;
+        return labels;
     }
 
     /** OTLP numbers a bucket by its lower bound, and Prometheus by its upper one. */
@@ -152,7 +156,9 @@ return labels;
     }
 
     private static <T> List<T> buckets(List<T> all) {
-if (all.size() > BUCKETS_MAX) { throw new Untranslatable("a histogram has more than " + BUCKETS_MAX + " buckets"); }
-return all;
+        if (all.size() > BUCKETS_MAX) {
+            throw new Untranslatable("a histogram has more than " + BUCKETS_MAX + " buckets");
+        }
+        return all;
     }
 }

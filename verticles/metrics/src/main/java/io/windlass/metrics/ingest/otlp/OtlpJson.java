@@ -1,14 +1,14 @@
 package io.windlass.metrics.ingest.otlp;
 
-import io.opentelemetry.proto.metrics.v1.MetricsData;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.CodedOutputStream;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.ProtobufBuffer;
@@ -16,18 +16,17 @@ import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 
-/** Rewrites a request in JSON as protobuf. It skips unknown members, as OTLP demands. The library's {@code JsonFormat} would hold the whole body as a tree. */
+/**
+ * Rewrites a request in JSON as protobuf. It skips unknown members, as OTLP demands. The library's {@code JsonFormat}
+ * would hold the whole body as a tree.
+ */
 public final class OtlpJson {
-    
+
     private static final int DIGITS_MAX = 40;
 
-/** The prefix of the only enum, which senders may leave out. */
-private static final String TEMPORALITY = "AGGREGATION_TEMPORALITY_";
+    /** The prefix of the only enum, which senders may leave out. */
+    private static final String TEMPORALITY = "AGGREGATION_TEMPORALITY_";
 
     /** A buffer that doubles, the one that it replaces, and the copy at the end. */
     private static final int COPIES = 3;
@@ -45,14 +44,10 @@ private static final String TEMPORALITY = "AGGREGATION_TEMPORALITY_";
     private final ProtobufBuffer out = new ProtobufBuffer();
     private int counted;
 
-    
-
     private OtlpJson(JsonParser in, Arrival arrival) {
         this.in = in;
         this.arrival = arrival;
     }
-
-    
 
     /**
      * The same request as protobuf.
@@ -79,14 +74,16 @@ private static final String TEMPORALITY = "AGGREGATION_TEMPORALITY_";
     }
 
     /** The field of a name; null for none, and for exemplars, which are not kept and whose ids are not base64. */
-private static FieldDescriptor field(Descriptor message, String name) {
-for (FieldDescriptor field : message.getFields()) {
-if (name.equals(field.getJsonName()) || name.equals(field.getName())) { return name.equals("exemplars") ? null : field; }
-}
-return null;
-}
+    private static FieldDescriptor field(Descriptor message, String name) {
+        for (FieldDescriptor field : message.getFields()) {
+            if (name.equals(field.getJsonName()) || name.equals(field.getName())) {
+                return name.equals("exemplars") ? null : field;
+            }
+        }
+        return null;
+    }
 
-private void members(Descriptor message) throws IOException {
+    private void members(Descriptor message) throws IOException {
         while (in.nextToken() == JsonToken.FIELD_NAME) {
             FieldDescriptor member = field(message, in.currentName());
             JsonToken token = in.nextToken();
@@ -128,18 +125,19 @@ private void members(Descriptor message) throws IOException {
 
     private void scalar(FieldDescriptor member) throws IOException {
         int tag = Fields.tag(member.getNumber(), member.getLiteType().getWireType());
-switch (member.getType()) {
-case STRING -> out.field(tag, in.getText());
-case BYTES -> out.field(tag, in.getBinaryValue());
-case DOUBLE -> out.put(tag).fixed(Double.parseDouble(in.getText()));
-case FIXED64, SFIXED64 -> out.put(tag).fixedBits(whole());
-case BOOL -> out.put(tag).varint(in.getBooleanValue() ? 1 : 0);
-case SINT32 -> out.put(tag).varint(CodedOutputStream.encodeZigZag64(whole()));
-case ENUM -> {
-var named = member.getEnumType().findValueByName(TEMPORALITY + in.getText().replace(TEMPORALITY, ""));
-out.put(tag).varint(named == null ? whole() : named.getNumber());
-}
-default -> out.put(tag).varint(whole());
+        switch (member.getType()) {
+            case STRING -> out.field(tag, in.getText());
+            case BYTES -> out.field(tag, in.getBinaryValue());
+            case DOUBLE -> out.put(tag).fixed(Double.parseDouble(in.getText()));
+            case FIXED64, SFIXED64 -> out.put(tag).fixedBits(whole());
+            case BOOL -> out.put(tag).varint(in.getBooleanValue() ? 1 : 0);
+            case SINT32 -> out.put(tag).varint(CodedOutputStream.encodeZigZag64(whole()));
+            case ENUM -> {
+                var named = member.getEnumType()
+                        .findValueByName(TEMPORALITY + in.getText().replace(TEMPORALITY, ""));
+                out.put(tag).varint(named == null ? whole() : named.getNumber());
+            }
+            default -> out.put(tag).varint(whole());
         }
     }
 

@@ -1,14 +1,14 @@
 package io.windlass.metrics.ingest.otlp;
 
-import io.opentelemetry.proto.metrics.v1.Sum;
-import io.opentelemetry.proto.metrics.v1.Metric;
-import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
-import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
-import io.opentelemetry.proto.metrics.v1.MetricsData;
-import io.opentelemetry.proto.resource.v1.Resource;
 import com.google.protobuf.DiscardUnknownFieldsParser;
-import io.windlass.metrics.ingest.MessageParser;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import io.opentelemetry.proto.metrics.v1.Sum;
+import io.opentelemetry.proto.resource.v1.Resource;
 import io.windlass.metrics.ingest.Fields;
+import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.promql.Labels;
@@ -42,13 +42,13 @@ public final class OtlpRequest {
     private static final int REASONS_MAX = 10;
     private static final int TIME_BYTES = 80;
 
-/** Two bytes make an empty exemplar in a point, while two others make an attribute of its resource. */
-private static final int EXPANSION = 64;
+    /** Two bytes make an empty exemplar in a point, while two others make an attribute of its resource. */
+    private static final int EXPANSION = 64;
 
     private final RemoteWrite write;
     private final int tenant;
     private final Arrival arrival;
-private final MessageParser parser;
+    private final MessageParser parser;
     private final Set<String> reasons = new LinkedHashSet<>();
 
     /** The earliest time of the current resource's points in each {@link #INFO_MILLIS}. */
@@ -71,7 +71,7 @@ private final MessageParser parser;
         this.write = write;
         this.tenant = tenant;
         this.arrival = arrival;
-this.parser = new MessageParser(arrival, EXPANSION);
+        this.parser = new MessageParser(arrival, EXPANSION);
     }
 
     /**
@@ -80,18 +80,25 @@ this.parser = new MessageParser(arrival, EXPANSION);
      * @throws WireException if the message is malformed; nothing is stored
      */
     public Rejected store(byte[] message) throws IOException {
-        RemoteWrite.Refused refused =
-                write.store(tenant, arrival, batch -> new Fields(message).each(MetricsData.RESOURCE_METRICS_FIELD_NUMBER, one -> resource(one, batch)));
+        RemoteWrite.Refused refused = write.store(
+                tenant,
+                arrival,
+                batch -> new Fields(message)
+                        .each(MetricsData.RESOURCE_METRICS_FIELD_NUMBER, one -> resource(one, batch)));
         refused.reason().ifPresent(reasons::add);
         return new Rejected(Math.min(points, rejected + refused.samples()), String.join("; ", reasons));
     }
 
     private void resource(Fields all, SampleBatch batch) {
-        Resource resource = parser.parse(all.message(ResourceMetrics.RESOURCE_FIELD_NUMBER), DiscardUnknownFieldsParser.wrap(Resource.parser())::parseFrom);
+        Resource resource = parser.parse(
+                all.message(ResourceMetrics.RESOURCE_FIELD_NUMBER),
+                DiscardUnknownFieldsParser.wrap(Resource.parser())::parseFrom);
         Optional<Map<String, String>> target = target(resource);
         infoTimes.clear();
         newestMillis = 0;
-        all.each(ResourceMetrics.SCOPE_METRICS_FIELD_NUMBER, scope -> scope.each(ScopeMetrics.METRICS_FIELD_NUMBER, metric -> metric(metric, target, batch)));
+        all.each(
+                ResourceMetrics.SCOPE_METRICS_FIELD_NUMBER,
+                scope -> scope.each(ScopeMetrics.METRICS_FIELD_NUMBER, metric -> metric(metric, target, batch)));
         if (!infoTimes.isEmpty()) {
             target.filter(labels -> !labels.isEmpty()).ifPresent(labels -> info(resource, labels, batch));
         }
@@ -123,7 +130,7 @@ this.parser = new MessageParser(arrival, EXPANSION);
             if (!labels.isEmpty()) {
                 labels.putAll(target);
                 labels.put(Labels.METRIC, "target_info");
-series(Labels.of(labels), batch);
+                series(Labels.of(labels), batch);
                 infoTimes.values().stream().filter(time -> time < newestMillis).forEach(time -> batch.add(time, 1));
                 batch.add(newestMillis, 1);
             }
@@ -152,7 +159,10 @@ series(Labels.of(labels), batch);
             note(shown, new Untranslatable(fault.get()));
             return;
         }
-        write.describe(tenant, name, new MetricMetadata.Entry(type, metric.text(Metric.DESCRIPTION_FIELD_NUMBER), OtlpNames.unit(unit)));
+        write.describe(
+                tenant,
+                name,
+                new MetricMetadata.Entry(type, metric.text(Metric.DESCRIPTION_FIELD_NUMBER), OtlpNames.unit(unit)));
         data.each(Sum.DATA_POINTS_FIELD_NUMBER, point -> {
             try {
                 point(name, kind, point, target.orElseThrow(), batch);
@@ -179,8 +189,8 @@ series(Labels.of(labels), batch);
 
     private void point(String name, PointKind kind, Fields fields, Map<String, String> target, SampleBatch batch) {
         Map<String, String> shared = new TreeMap<>(target);
-shared.put(Labels.METRIC, name);
-DataPoint point = new DataPoint(shared, batch, one -> series(one, batch));
+        shared.put(Labels.METRIC, name);
+        DataPoint point = new DataPoint(shared, batch, one -> series(one, batch));
         int before = batch.size();
         Labels all = point.add(kind, parser.parse(fields, kind.points::parseFrom));
         if (kind == PointKind.EXPONENTIAL) {
@@ -194,8 +204,6 @@ DataPoint point = new DataPoint(shared, batch, one -> series(one, batch));
         infoTimes.merge(time / INFO_MILLIS, time, Math::min);
         newestMillis = Math.max(newestMillis, time);
     }
-
-    
 
     private void series(Labels labels, SampleBatch batch) {
         byte[] key = SampleBatch.key(labels);

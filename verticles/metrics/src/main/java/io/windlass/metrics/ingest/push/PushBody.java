@@ -1,14 +1,14 @@
 package io.windlass.metrics.ingest.push;
 
 import io.prometheus.metrics.expositionformats.generated.Metrics;
-import io.windlass.metrics.tsdb.Arrival;
-import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.Fields;
+import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.push.PushedGroup.Family;
 import io.windlass.metrics.ingest.push.PushedGroup.PushedValue;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.WireException;
 import java.nio.charset.StandardCharsets;
@@ -29,8 +29,8 @@ final class PushBody implements Exposition.Reader {
     /** Less than a family or a series adds to its texts in the JSON of a group. */
     private static final int OVERHEAD_CHARS = 20;
 
-/** The most memory for a byte of a metric: its parser keeps unknown fields, each in a map. */
-private static final int EXPANSION = 256;
+    /** The most memory for a byte of a metric: its parser keeps unknown fields, each in a map. */
+    private static final int EXPANSION = 256;
 
     private final GroupingKey key;
     private final Map<String, Family> families = new TreeMap<>();
@@ -50,7 +50,7 @@ private static final int EXPANSION = 256;
         PushBody reader = new PushBody(key);
         if (type.startsWith("application/vnd.google.protobuf")) {
             MessageParser parser = new MessageParser(arrival, EXPANSION);
-new Fields(body).delimited(family -> reader.message(family, parser));
+            new Fields(body).delimited(family -> reader.message(family, parser));
         } else {
             new Exposition(new String(body, StandardCharsets.UTF_8), "text/plain", reader).read();
         }
@@ -136,51 +136,73 @@ new Fields(body).delimited(family -> reader.message(family, parser));
         }
         about(name, "TYPE", TYPES.get((int) type));
         about(name, "HELP", family.text(Metrics.MetricFamily.HELP_FIELD_NUMBER));
-        family.each(Metrics.MetricFamily.METRIC_FIELD_NUMBER, metric -> metric(name, TYPES.get((int) type), parser.parse(metric, Metrics.Metric::parseFrom)));
-}
+        family.each(
+                Metrics.MetricFamily.METRIC_FIELD_NUMBER,
+                metric -> metric(name, TYPES.get((int) type), parser.parse(metric, Metrics.Metric::parseFrom)));
+    }
 
-private void metric(String name, String type, Metrics.Metric metric) {
-if (metric.hasTimestampMs()) { throw timestamped(name); }
-Labels labels = labels(name, metric);
-if (type.equals("gauge") && metric.hasGauge()) { add(name, labels, metric.getGauge().getValue()); }
-else if (type.equals("counter") && metric.hasCounter()) { add(name, labels, metric.getCounter().getValue()); }
-else if (type.equals("unknown") && metric.hasUntyped()) { add(name, labels, metric.getUntyped().getValue()); }
-else if (type.equals("summary") && metric.hasSummary()) { summary(name, labels, metric.getSummary()); }
-else if (type.endsWith("histogram") && metric.hasHistogram()) { histogram(name, labels, metric.getHistogram()); }
-else { throw new WireException(name + " lacks a value of its type"); }
-}
+    private void metric(String name, String type, Metrics.Metric metric) {
+        if (metric.hasTimestampMs()) {
+            throw timestamped(name);
+        }
+        Labels labels = labels(name, metric);
+        if (type.equals("gauge") && metric.hasGauge()) {
+            add(name, labels, metric.getGauge().getValue());
+        } else if (type.equals("counter") && metric.hasCounter()) {
+            add(name, labels, metric.getCounter().getValue());
+        } else if (type.equals("unknown") && metric.hasUntyped()) {
+            add(name, labels, metric.getUntyped().getValue());
+        } else if (type.equals("summary") && metric.hasSummary()) {
+            summary(name, labels, metric.getSummary());
+        } else if (type.endsWith("histogram") && metric.hasHistogram()) {
+            histogram(name, labels, metric.getHistogram());
+        } else {
+            throw new WireException(name + " lacks a value of its type");
+        }
+    }
 
-private void summary(String name, Labels labels, Metrics.Summary summary) {
-add(name, labels.with(Labels.METRIC, name + "_sum"), summary.getSampleSum());
-add(name, labels.with(Labels.METRIC, name + "_count"), Fields.unsigned(summary.getSampleCount()));
-for (var quantile : summary.getQuantileList()) { add(name, labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue()); }
-}
+    private void summary(String name, Labels labels, Metrics.Summary summary) {
+        add(name, labels.with(Labels.METRIC, name + "_sum"), summary.getSampleSum());
+        add(name, labels.with(Labels.METRIC, name + "_count"), Fields.unsigned(summary.getSampleCount()));
+        for (var quantile : summary.getQuantileList()) {
+            add(name, labels.with("quantile", Numbers.plain(quantile.getQuantile())), quantile.getValue());
+        }
+    }
 
-private void histogram(String name, Labels labels, Metrics.Histogram histogram) {
-double count = observations(histogram.getSampleCountFloat(), histogram.getSampleCount());
-add(name, labels.with(Labels.METRIC, name + "_sum"), histogram.getSampleSum());
-add(name, labels.with(Labels.METRIC, name + "_count"), count);
-Labels buckets = labels.with(Labels.METRIC, name + "_bucket");
-for (var bucket : histogram.getBucketList()) {
-if (bucket.getUpperBound() != Double.POSITIVE_INFINITY) {
-add(name, buckets.with("le", Numbers.plain(bucket.getUpperBound())), observations(bucket.getCumulativeCountFloat(), bucket.getCumulativeCount()));
-}}
-add(name, buckets.with("le", "+Inf"), count);
-}
+    private void histogram(String name, Labels labels, Metrics.Histogram histogram) {
+        double count = observations(histogram.getSampleCountFloat(), histogram.getSampleCount());
+        add(name, labels.with(Labels.METRIC, name + "_sum"), histogram.getSampleSum());
+        add(name, labels.with(Labels.METRIC, name + "_count"), count);
+        Labels buckets = labels.with(Labels.METRIC, name + "_bucket");
+        for (var bucket : histogram.getBucketList()) {
+            if (bucket.getUpperBound() != Double.POSITIVE_INFINITY) {
+                add(
+                        name,
+                        buckets.with("le", Numbers.plain(bucket.getUpperBound())),
+                        observations(bucket.getCumulativeCountFloat(), bucket.getCumulativeCount()));
+            }
+        }
+        add(name, buckets.with("le", "+Inf"), count);
+    }
 
-private static Labels labels(String name, Metrics.Metric metric) {
-Map<String, String> labels = new TreeMap<>(Map.of(Labels.METRIC, name));
-int bytes = 0;
-for (var pair : metric.getLabelList()) {
-if (!pair.getNameBytes().isValidUtf8() || !pair.getValueBytes().isValidUtf8()) { throw new WireException("the message has a text that is not UTF-8"); }
-bytes += pair.getSerializedSize();
-if (bytes > Character.MAX_VALUE || pair.getName().isEmpty() || labels.put(pair.getName(), pair.getValue()) != null) {
-throw new WireException("the labels of " + name + " are too long, unnamed or repeated");
-}}
-return Labels.of(labels);
-}
+    private static Labels labels(String name, Metrics.Metric metric) {
+        Map<String, String> labels = new TreeMap<>(Map.of(Labels.METRIC, name));
+        int bytes = 0;
+        for (var pair : metric.getLabelList()) {
+            if (!pair.getNameBytes().isValidUtf8() || !pair.getValueBytes().isValidUtf8()) {
+                throw new WireException("the message has a text that is not UTF-8");
+            }
+            bytes += pair.getSerializedSize();
+            if (bytes > Character.MAX_VALUE
+                    || pair.getName().isEmpty()
+                    || labels.put(pair.getName(), pair.getValue()) != null) {
+                throw new WireException("the labels of " + name + " are too long, unnamed or repeated");
+            }
+        }
+        return Labels.of(labels);
+    }
 
-private static double observations(double fractional, long whole) {
-return fractional > 0 ? fractional : Fields.unsigned(whole);
+    private static double observations(double fractional, long whole) {
+        return fractional > 0 ? fractional : Fields.unsigned(whole);
     }
 }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Pushgateway {
     private static final Logger LOG = LoggerFactory.getLogger(Pushgateway.class);
-    private static final double STALE = Double.longBitsToDouble(Series.STALE);
+
     private static final int STRIPES = 64;
     private static final int ATTEMPTS = 5;
     private static final int PAGE_GROUPS = 200;
@@ -116,7 +116,7 @@ public final class Pushgateway {
                     return Optional.empty();
                 }
                 Map<Labels, Double> samples = new HashMap<>();
-                old.ifPresent(one -> one.samples().keySet().forEach(of -> samples.put(of, STALE)));
+                old.ifPresent(one -> one.samples().keySet().forEach(of -> samples.put(of, Series.STALE_MARKER)));
                 next.ifPresent(one -> samples.putAll(one.samples()));
                 long revision = found.isEmpty() ? 0 : found.get(0).revision();
                 List<String> text = next.isEmpty() ? List.of() : next.get().pieces();

@@ -3,7 +3,6 @@ package io.windlass.metrics.promql.math;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToIntFunction;
@@ -49,22 +48,14 @@ public final class MathFunctions {
             "hour", date(ZonedDateTime::getHour),
             "minute", date(ZonedDateTime::getMinute));
 
-    private static final Map<String, DoubleUnaryOperator> ALL = all();
-
     private MathFunctions() {}
 
-    private static Map<String, DoubleUnaryOperator> all() {
-        Map<String, DoubleUnaryOperator> all = new HashMap<>(NUMBERS);
-        all.putAll(DATES);
-        return Map.copyOf(all);
-    }
-
     public static DoubleUnaryOperator named(String name) {
-        return ALL.get(name);
+        return NUMBERS.getOrDefault(name, DATES.get(name));
     }
 
     public static boolean has(String name) {
-        return ALL.containsKey(name);
+        return named(name) != null;
     }
 
     private static double asinh(double x) {

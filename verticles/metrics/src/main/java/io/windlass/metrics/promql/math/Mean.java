@@ -55,15 +55,6 @@ public final class Mean {
         return stepwise ? mean + lost : sum / count + lost / count;
     }
 
-    /** The compensated sum of the first {@code count} values; infinite if it overflows. */
-    public static double sum(double[] values, int count) {
-        Mean total = new Mean();
-        for (int i = 0; i < count; i++) {
-            total.sum = total.plus(values[i], total.sum);
-        }
-        return total.total();
-    }
-
     public void addToSum(double value) {
         sum = plus(value, sum);
     }

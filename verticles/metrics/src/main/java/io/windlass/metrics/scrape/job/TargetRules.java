@@ -2,10 +2,9 @@ package io.windlass.metrics.scrape.job;
 
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.Escapes;
 import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -98,21 +97,15 @@ public record TargetRules(
             }
         });
         StringJoiner query = new StringJoiner("&");
-        all.forEach((name, values) -> values.forEach(value -> query.add(encoded(name) + "=" + encoded(value))));
+        all.forEach((name, values) ->
+                values.forEach(value -> query.add(Escapes.forUrl(name) + "=" + Escapes.forUrl(value))));
         return query.toString();
     }
 
-    /** Encodes as Go does. */
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8)
-                .replace("*", "%2A")
-                .replace("%7E", "~");
-    }
-
     private static String escaped(String path) {
-        String escaped = encoded(path).replace("+", "%20");
+        String escaped = Escapes.forUrl(path).replace("+", "%20");
         for (char kept : "/$&+,:;=@".toCharArray()) {
-            escaped = escaped.replace(encoded(String.valueOf(kept)), String.valueOf(kept));
+            escaped = escaped.replace(Escapes.forUrl(String.valueOf(kept)), String.valueOf(kept));
         }
         return escaped;
     }

@@ -1,9 +1,5 @@
 package io.windlass.metrics.alerting.notify;
 
-import java.nio.charset.StandardCharsets;
-import java.io.ByteArrayInputStream;
-import jakarta.mail.internet.MimeMultipart;
-import jakarta.mail.internet.MimeMessage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +13,10 @@ import io.windlass.kernel.effect.MailCall.Login;
 import io.windlass.kernel.effect.MailCall.Relay;
 import io.windlass.kernel.effect.MailCall.Security;
 import io.windlass.metrics.alerting.notify.NotificationSender.Sent;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +117,8 @@ class MailTest {
 
         assertTrue(mail.lines().allMatch(line -> line.matches("[\t -~]{0,998}")), mail);
         for (String part : List.of(
-                "Subject: =?utf-8?B?R3LDtsOfZSBkZXIgUGxhdHRl?=\n", "To: =?utf-8?Q?Zo=C3=AB?= <z@b.c>",
+                "Subject: =?utf-8?B?R3LDtsOfZSBkZXIgUGxhdHRl?=\n",
+                "To: =?utf-8?Q?Zo=C3=AB?= <z@b.c>",
                 "multipart/alternative",
                 "text/plain",
                 "text/html")) {
@@ -127,13 +128,13 @@ class MailTest {
 
     @Test
     void bothPartsOfABodyAreReadBackFromAscii() throws Exception {
-String text = "ü= a " + "x".repeat(74);
-byte[] mail = Mime.content(Map.of(), text, "<p>").getBytes(StandardCharsets.US_ASCII);
-var parts = (MimeMultipart) new MimeMessage(null, new ByteArrayInputStream(mail)).getContent();
+        String text = "ü= a " + "x".repeat(74);
+        byte[] mail = Mime.content(Map.of(), text, "<p>").getBytes(StandardCharsets.US_ASCII);
+        var parts = (MimeMultipart) new MimeMessage(null, new ByteArrayInputStream(mail)).getContent();
 
-assertTrue(parts.isComplete());
-assertEquals(text, parts.getBodyPart(0).getContent());
-assertEquals("<p>", parts.getBodyPart(1).getContent());
+        assertTrue(parts.isComplete());
+        assertEquals(text, parts.getBodyPart(0).getContent());
+        assertEquals("<p>", parts.getBodyPart(1).getContent());
     }
 
     @Test
