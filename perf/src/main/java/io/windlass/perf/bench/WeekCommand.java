@@ -2,7 +2,7 @@ package io.windlass.perf.bench;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.SampleWrites;

@@ -2,7 +2,7 @@ package io.windlass.server.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.server.it.harness.Client;

@@ -2,10 +2,10 @@ package io.windlass.metrics;
 
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.Fields;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.Selectors;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.ProtobufBuffer;

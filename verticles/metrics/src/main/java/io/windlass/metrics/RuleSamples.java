@@ -1,8 +1,8 @@
 package io.windlass.metrics;
 
 import io.windlass.metrics.alerting.SampleSink;
-import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;

@@ -1,6 +1,6 @@
 package io.windlass.perf.bench.load;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.SampleBatch;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.windlass.server.it.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.base.client.Await;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.remote.Snappy;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;

@@ -2,7 +2,7 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.notify.Texts;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.Locale;
 import java.util.Map;
 

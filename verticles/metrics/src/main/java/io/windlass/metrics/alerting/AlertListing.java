@@ -1,9 +1,11 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.alerting.routing.Conditions;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.config.AlertingException;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Matchers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,13 +2,14 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.metrics.alerting.routing.Conditions;
 import io.windlass.metrics.alertstore.AlertsCommand.Change;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Matchers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

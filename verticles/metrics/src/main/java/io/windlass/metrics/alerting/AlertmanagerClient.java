@@ -4,6 +4,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,10 @@
 package io.windlass.metrics.alerting;
 
+import io.windlass.metrics.alerting.rules.Rule;
 import io.windlass.metrics.promql.Engine;
-import io.windlass.metrics.promql.QueryRoom;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.QueryRoom;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

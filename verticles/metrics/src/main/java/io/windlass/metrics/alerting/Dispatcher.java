@@ -7,6 +7,7 @@ import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

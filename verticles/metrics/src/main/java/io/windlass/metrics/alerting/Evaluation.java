@@ -1,16 +1,18 @@
 package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.rules.Rule;
+import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.alerting.template.Template;
 import io.windlass.metrics.alerting.template.TemplateScope;
 import io.windlass.metrics.promql.Engine;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Numbers;
-import io.windlass.metrics.promql.QueryException;
 import io.windlass.metrics.promql.QueryResult;
-import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.SampleSource;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

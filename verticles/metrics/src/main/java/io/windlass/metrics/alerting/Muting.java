@@ -1,8 +1,9 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.alerting.routing.InhibitRule;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Matchers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -16,7 +16,7 @@ import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.alerting.routing.RouteNode;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,10 +1,12 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.Matchers;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.Selectors;
+import io.windlass.metrics.alerting.rules.Rule;
+import io.windlass.metrics.alerting.rules.RuleGroup;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Matchers;
+import io.windlass.metrics.promql.syntax.Selectors;
 import java.util.List;
 
 /** The parameters by which {@code GET /api/v1/rules} selects groups and rules. */

@@ -2,9 +2,12 @@ package io.windlass.metrics.alerting;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.Alert.State;
+import io.windlass.metrics.alerting.rules.Rule;
+import io.windlass.metrics.alerting.rules.RuleFile;
+import io.windlass.metrics.alerting.rules.RuleGroup;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.Map;
 
 /** A store that takes the samples of recording rules. */

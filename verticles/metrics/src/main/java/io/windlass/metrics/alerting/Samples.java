@@ -1,7 +1,7 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.QueryRoom;
 import io.windlass.metrics.promql.SampleSource;
+import io.windlass.metrics.promql.limits.QueryRoom;
 import java.util.Map;
 
 /** The stores of samples of all tenants. */

@@ -6,7 +6,7 @@ import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.alertstore.Entry.Kind;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Globals;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,9 @@ package io.windlass.metrics.alerting;
 
 import io.windlass.metrics.alerting.Alert.State;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.alerting.rules.Rule;
+import io.windlass.metrics.alerting.rules.RuleGroup;
+import io.windlass.metrics.promql.series.Labels;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

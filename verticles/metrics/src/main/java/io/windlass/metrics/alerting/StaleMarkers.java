@@ -1,8 +1,8 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.windlass.metrics.alerting;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.SampleSource;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.windlass.metrics.api;
 
 import io.vertx.core.buffer.Buffer;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.windlass.edge.http.handler.Responder;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.endpoint.Preconditions;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.SampleBudget;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -6,7 +6,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.edge.cluster.PeerLink;
 import io.windlass.kernel.ports.ReplicaLink;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.SampleHolding;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.windlass.metrics.api;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.windlass.metrics.promql.Histogram;
-import io.windlass.metrics.promql.HistogramBucket;
-import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.HistogramBucket;
+import io.windlass.metrics.promql.series.Numbers;
 import java.io.IOException;
 import java.util.List;
 

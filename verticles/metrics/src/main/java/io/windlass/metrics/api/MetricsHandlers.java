@@ -10,7 +10,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package io.windlass.metrics.api;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.windlass.kernel.field.PlainText;
-import io.windlass.metrics.promql.Durations;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.syntax.Durations;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;

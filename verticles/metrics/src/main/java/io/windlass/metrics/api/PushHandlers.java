@@ -14,7 +14,7 @@ import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.push.GroupingKey;
 import io.windlass.metrics.ingest.push.PushedGroup;
 import io.windlass.metrics.ingest.push.Pushgateway;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
 import java.io.IOException;

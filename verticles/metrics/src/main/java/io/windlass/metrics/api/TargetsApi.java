@@ -1,6 +1,6 @@
 package io.windlass.metrics.api;
 
-import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.syntax.Durations;
 import io.windlass.metrics.scrape.ScrapePool.Status;
 import io.windlass.metrics.scrape.Scraper;
 import io.windlass.metrics.scrape.Scrapes;

@@ -3,7 +3,7 @@ package io.windlass.metrics.api;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.tsdb.WireException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.windlass.metrics.ingest;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.Map;
 import java.util.TreeMap;

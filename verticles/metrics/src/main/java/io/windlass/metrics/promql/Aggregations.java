@@ -1,6 +1,11 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.math.Quantiles;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Escapes;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

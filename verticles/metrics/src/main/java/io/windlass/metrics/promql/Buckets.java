@@ -1,6 +1,12 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Quantiles;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.HistogramBucket;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

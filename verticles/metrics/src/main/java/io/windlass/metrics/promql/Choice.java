@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Aggregator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

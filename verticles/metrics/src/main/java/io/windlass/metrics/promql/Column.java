@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import java.util.Arrays;
 
 /**

@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Series;
+
 /**
  * The state that all parts of a query share.
  *

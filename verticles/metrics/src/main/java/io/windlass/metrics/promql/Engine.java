@@ -1,6 +1,14 @@
 package io.windlass.metrics.promql;
 
-import io.windlass.metrics.promql.DurationParser.Scope;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.DurationParser.Scope;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Matchers;
+import io.windlass.metrics.promql.syntax.Parser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,5 +1,14 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Aggregator;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.InfixOperator;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.promql.syntax.Timing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.MathFunctions;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Mean;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.HistogramBucket;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;

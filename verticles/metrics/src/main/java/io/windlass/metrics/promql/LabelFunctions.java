@@ -2,6 +2,11 @@ package io.windlass.metrics.promql;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Escapes;
+import io.windlass.metrics.promql.syntax.Regex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

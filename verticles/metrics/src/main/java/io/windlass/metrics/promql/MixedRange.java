@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.Optional;
 import java.util.Set;
 

@@ -1,5 +1,11 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.InfixOperator;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

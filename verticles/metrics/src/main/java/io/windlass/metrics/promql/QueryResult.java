@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.math.Mean;
 import io.windlass.metrics.promql.math.Quantiles;
 import java.util.Arrays;

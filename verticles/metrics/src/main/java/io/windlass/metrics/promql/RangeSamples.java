@@ -1,5 +1,9 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.series.Totals;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,11 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.math.Mean;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Aggregator;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;

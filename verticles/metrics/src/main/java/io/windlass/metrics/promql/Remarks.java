@@ -1,6 +1,9 @@
 package io.windlass.metrics.promql;
 
 import io.windlass.metrics.promql.math.Quantiles;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Lexer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

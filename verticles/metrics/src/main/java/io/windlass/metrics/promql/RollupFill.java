@@ -1,6 +1,10 @@
 package io.windlass.metrics.promql;
 
-import io.windlass.metrics.promql.Totals.Link;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.series.Totals;
+import io.windlass.metrics.promql.series.Totals.Link;
 import java.util.Arrays;
 import java.util.Set;
 

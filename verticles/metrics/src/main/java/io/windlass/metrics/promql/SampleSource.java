@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,12 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.math.MathFunctions;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

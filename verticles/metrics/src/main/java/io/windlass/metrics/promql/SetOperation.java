@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.InfixOperator;
+import io.windlass.metrics.promql.syntax.Matching;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

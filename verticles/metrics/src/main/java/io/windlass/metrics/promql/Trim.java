@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.HistogramBucket;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,5 +1,10 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.InfixOperator;
+import io.windlass.metrics.promql.syntax.Matching;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Totals;
 import java.util.Arrays;
 
 /** A sliding window over the samples that a range function sees at one step. */

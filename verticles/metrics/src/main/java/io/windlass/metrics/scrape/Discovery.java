@@ -3,7 +3,7 @@ package io.windlass.metrics.scrape;
 import io.vertx.core.Future;
 import io.windlass.base.wire.Urls;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.scrape.job.TargetGroup;
 import io.windlass.metrics.scrape.job.TargetSource;
 import io.windlass.metrics.tsdb.Arrival;

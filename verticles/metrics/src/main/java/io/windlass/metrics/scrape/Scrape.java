@@ -2,9 +2,9 @@ package io.windlass.metrics.scrape;
 
 import io.windlass.metrics.ingest.Exposition;
 import io.windlass.metrics.ingest.MetricMetadata;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.scrape.job.Limits;
 import io.windlass.metrics.scrape.job.ScrapeOptions;
 import io.windlass.metrics.scrape.job.Target;

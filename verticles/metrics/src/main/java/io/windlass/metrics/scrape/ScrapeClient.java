@@ -10,7 +10,7 @@ import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.ResponseBody;
 import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.promql.series.Numbers;
 import io.windlass.metrics.scrape.job.ScrapeOptions;
 import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.scrape.job.TargetSource;

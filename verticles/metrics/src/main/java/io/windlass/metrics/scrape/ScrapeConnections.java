@@ -13,7 +13,7 @@ import io.windlass.edge.node.outbound.EgressSettings;
 import io.windlass.edge.node.outbound.HttpExchanges;
 import io.windlass.edge.node.outbound.HttpUrl;
 import io.windlass.kernel.effect.HttpCall;
-import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.syntax.Durations;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.windlass.metrics.scrape;
 
 import io.vertx.core.Future;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.scrape.Discovery.Found;
 import io.windlass.metrics.scrape.job.Limits;
 import io.windlass.metrics.scrape.job.ScrapeJob;

@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.windlass.metrics.ingest.MetricMetadata;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.scrape.job.Target;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;

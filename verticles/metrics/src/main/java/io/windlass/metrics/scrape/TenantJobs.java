@@ -2,7 +2,7 @@ package io.windlass.metrics.scrape;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.alerting.ScrapeNotes;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.scrape.job.PrometheusConfig;
 import io.windlass.metrics.scrape.job.ScrapeJob;
 import io.windlass.metrics.tsdb.Arrival;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

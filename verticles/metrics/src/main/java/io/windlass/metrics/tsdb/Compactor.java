@@ -1,6 +1,10 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.block.SampleBlock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,8 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.util.BitSet;
 import java.util.function.IntPredicate;
 

@@ -1,7 +1,8 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.tsdb.block.Resolution;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;

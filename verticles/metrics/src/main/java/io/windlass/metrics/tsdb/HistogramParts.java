@@ -1,10 +1,10 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.BucketCounts;
-import io.windlass.metrics.promql.Histogram;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Series;
-import io.windlass.metrics.promql.Totals;
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.series.Totals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.BucketCounts;
-import io.windlass.metrics.promql.Histogram;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

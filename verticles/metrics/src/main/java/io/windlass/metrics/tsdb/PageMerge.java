@@ -1,8 +1,11 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Source;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -1,8 +1,12 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Sink;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.chunk.Bits;
+import io.windlass.metrics.tsdb.chunk.Chunk;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.Resolution;
 import java.util.Optional;
 
 /**

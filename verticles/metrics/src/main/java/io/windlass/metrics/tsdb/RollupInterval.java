@@ -1,6 +1,7 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.util.stream.IntStream;
 
 /**

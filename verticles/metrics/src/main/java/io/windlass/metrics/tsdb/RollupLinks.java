@@ -1,9 +1,10 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Series;
-import io.windlass.metrics.promql.Totals;
-import io.windlass.metrics.promql.Totals.Link;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.series.Totals;
+import io.windlass.metrics.promql.series.Totals.Link;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.util.Arrays;
 import java.util.Optional;
 

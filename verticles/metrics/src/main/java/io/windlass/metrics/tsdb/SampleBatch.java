@@ -1,7 +1,7 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Histogram;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

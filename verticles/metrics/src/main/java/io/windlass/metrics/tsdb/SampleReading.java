@@ -1,7 +1,11 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,13 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
 import io.windlass.metrics.promql.SampleSource;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.BlockMerge.Erasure;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.Blocks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

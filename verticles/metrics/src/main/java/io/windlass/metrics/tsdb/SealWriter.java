@@ -1,5 +1,12 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.BlockWriter;
+import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

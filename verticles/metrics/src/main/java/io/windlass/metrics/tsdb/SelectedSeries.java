@@ -1,8 +1,8 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,10 +1,13 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.EndedSeries.Ended;
+import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.NewestSamples;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,9 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.tsdb.chunk.Bits;
+import io.windlass.metrics.tsdb.chunk.Chunk;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.util.Arrays;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

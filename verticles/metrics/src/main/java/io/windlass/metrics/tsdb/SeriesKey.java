@@ -1,7 +1,7 @@
 package io.windlass.metrics.tsdb;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;

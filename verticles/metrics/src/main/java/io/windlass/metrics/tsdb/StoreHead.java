@@ -1,6 +1,13 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.BlockWriter;
+import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.Bits;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,16 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
+import io.windlass.metrics.tsdb.block.BlockName;
+import io.windlass.metrics.tsdb.block.Blocks;
+import io.windlass.metrics.tsdb.block.Resolution;
+import io.windlass.metrics.tsdb.block.SampleBlock;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
+import io.windlass.metrics.tsdb.chunk.SampleList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,7 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.chunk.ChunkCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

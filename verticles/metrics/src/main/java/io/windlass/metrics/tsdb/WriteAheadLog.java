@@ -1,5 +1,6 @@
 package io.windlass.metrics.tsdb;
 
+import io.windlass.metrics.tsdb.block.RecordFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.vertx.core.Vertx;
+import io.windlass.metrics.alerting.routing.TimeInterval;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.metrics.alerting.notify.Receivers;
+import io.windlass.metrics.alerting.routing.AlertmanagerConfig;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

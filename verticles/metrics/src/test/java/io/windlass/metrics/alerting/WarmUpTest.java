@@ -2,9 +2,9 @@ package io.windlass.metrics.alerting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

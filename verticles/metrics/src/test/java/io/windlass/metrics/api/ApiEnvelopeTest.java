@@ -2,11 +2,11 @@ package io.windlass.metrics.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Numbers;
 import io.windlass.metrics.promql.QueryResult;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;

@@ -20,7 +20,7 @@ import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.StoredValues;
 import io.windlass.metrics.ingest.otlp.OtlpJson;
-import io.windlass.metrics.promql.Histogram;
+import io.windlass.metrics.promql.series.Histogram;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;

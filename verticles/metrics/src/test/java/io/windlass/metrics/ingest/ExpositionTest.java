@@ -3,7 +3,7 @@ package io.windlass.metrics.ingest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.windlass.metrics.ingest;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.Numbers;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.IOException;
 import java.util.Comparator;

@@ -1,5 +1,9 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Function;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;

@@ -1,5 +1,14 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Grid;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Durations;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Parser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,10 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

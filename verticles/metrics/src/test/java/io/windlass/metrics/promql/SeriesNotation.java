@@ -1,5 +1,11 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Expression;
+import io.windlass.metrics.promql.syntax.Parser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +91,7 @@ record SeriesNotation(Labels labels, List<Optional<Double>> values, List<Histogr
         }
         Expression.Selector selector = (Expression.Selector) Parser.parse(text, true);
         Labels labels = Labels.EMPTY;
-        for (io.windlass.metrics.promql.Matcher matcher : selector.matchers()) {
+        for (io.windlass.metrics.promql.syntax.Matcher matcher : selector.matchers()) {
             labels = labels.with(matcher.name(), matcher.value());
         }
         return labels;

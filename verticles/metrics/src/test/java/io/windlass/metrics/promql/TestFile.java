@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.kernel.feature.contract.Seeds;
 import io.windlass.metrics.promql.Engine;
-import io.windlass.metrics.promql.Labels;
 import io.windlass.metrics.promql.QueryResult;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStore;

@@ -2,10 +2,10 @@ package io.windlass.metrics.remote;
 
 import io.windlass.kernel.ports.ReplicaLink;
 import io.windlass.metrics.promql.Engine;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.SampleStores;
 import java.io.ByteArrayOutputStream;

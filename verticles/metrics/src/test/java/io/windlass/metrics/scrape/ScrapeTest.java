@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.windlass.metrics.ingest.MetricMetadata;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Selectors;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Selectors;
 import io.windlass.metrics.scrape.job.Jobs;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleRoom;

@@ -3,8 +3,9 @@ package io.windlass.metrics.tsdb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.SampleBudget;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.tsdb.block.BlockName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

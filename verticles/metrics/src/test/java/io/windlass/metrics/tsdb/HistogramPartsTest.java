@@ -2,13 +2,14 @@ package io.windlass.metrics.tsdb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.windlass.metrics.promql.BucketCounts;
 import io.windlass.metrics.promql.Engine;
-import io.windlass.metrics.promql.Histogram;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.SampleBudget;
-import io.windlass.metrics.promql.Selectors;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.limits.SampleBudget;
+import io.windlass.metrics.promql.series.BucketCounts;
+import io.windlass.metrics.promql.series.Histogram;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
+import io.windlass.metrics.promql.syntax.Selectors;
+import io.windlass.metrics.tsdb.block.BlockName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

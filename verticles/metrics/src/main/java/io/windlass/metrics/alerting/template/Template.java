@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.Escapes;
+import io.windlass.metrics.promql.syntax.Escapes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

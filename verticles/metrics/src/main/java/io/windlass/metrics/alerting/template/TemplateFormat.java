@@ -1,7 +1,7 @@
 package io.windlass.metrics.alerting.template;
 
 import io.vertx.core.json.Json;
-import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.promql.series.Numbers;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.Durations;
-import io.windlass.metrics.promql.Escapes;
-import io.windlass.metrics.promql.Numbers;
-import io.windlass.metrics.promql.Regex;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Durations;
+import io.windlass.metrics.promql.syntax.Escapes;
+import io.windlass.metrics.promql.syntax.Regex;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.time.DateTimeException;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Series;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.windlass.metrics.alerting.template;
 
-import io.windlass.metrics.promql.Numbers;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.series.Series;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;

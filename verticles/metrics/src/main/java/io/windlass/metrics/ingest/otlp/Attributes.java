@@ -3,7 +3,7 @@ package io.windlass.metrics.ingest.otlp;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
-import io.windlass.metrics.promql.Numbers;
+import io.windlass.metrics.promql.series.Numbers;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.windlass.metrics.ingest.Fields;
 import io.windlass.metrics.ingest.MessageParser;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.SampleBatch;
 import io.windlass.metrics.tsdb.WireException;

@@ -1,7 +1,7 @@
 package io.windlass.metrics.ingest.push;
 
 import io.windlass.base.wire.Hashes;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.WireException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

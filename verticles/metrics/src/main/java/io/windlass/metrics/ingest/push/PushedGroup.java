@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.windlass.metrics.alertstore.Entry;
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.tsdb.WireException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.windlass.metrics.scrape.job;
 
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.Durations;
+import io.windlass.metrics.promql.syntax.Durations;
 
 /**
  * The members that a job inherits from {@code global}.

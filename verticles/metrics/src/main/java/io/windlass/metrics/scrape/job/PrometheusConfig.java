@@ -3,7 +3,7 @@ package io.windlass.metrics.scrape.job;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.windlass.metrics.scrape.job;
 
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.QueryException;
-import io.windlass.metrics.promql.Regex;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.syntax.Regex;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.scrape.job;
 
-import io.windlass.metrics.promql.Labels;
+import io.windlass.metrics.promql.series.Labels;
 
 /**
  * A scrape target.

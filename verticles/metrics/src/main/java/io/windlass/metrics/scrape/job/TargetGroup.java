@@ -2,7 +2,7 @@ package io.windlass.metrics.scrape.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.windlass.metrics.scrape.job;
 
 import io.windlass.edge.node.outbound.HttpUrl;
-import io.windlass.metrics.promql.Durations;
-import io.windlass.metrics.promql.Escapes;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Durations;
+import io.windlass.metrics.promql.syntax.Escapes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.metrics.config.Json;
 import io.windlass.metrics.config.Section;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

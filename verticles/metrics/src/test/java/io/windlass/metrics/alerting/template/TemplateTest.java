@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

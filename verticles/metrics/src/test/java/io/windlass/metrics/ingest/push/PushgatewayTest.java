@@ -19,7 +19,7 @@ import io.windlass.metrics.alerting.FakeNode;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
 import io.windlass.metrics.ingest.StoredValues;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.tsdb.SampleRoom;
 import io.windlass.metrics.tsdb.SampleStores;
 import io.windlass.metrics.tsdb.WireException;

@@ -1,6 +1,6 @@
 package io.windlass.metrics.scrape.job;
 
-import io.windlass.metrics.promql.Matchers;
+import io.windlass.metrics.promql.syntax.Matchers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.metrics.config.Globals;
 import io.windlass.metrics.config.Secrets;
-import io.windlass.metrics.promql.Matchers;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.syntax.Matchers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,176 @@
+package io.windlass.metrics.alerting.rules;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.metrics.alerting.template.Template;
+import io.windlass.metrics.alerting.template.TemplateException;
+import io.windlass.metrics.config.AlertingException;
+import io.windlass.metrics.config.Json;
+import io.windlass.metrics.promql.Engine;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.syntax.Durations;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads rule files of Prometheus: groups of rules, or one group alone. */
+public final class RuleFile {
+
+    private static final Set<String> RULE_MEMBERS =
+            Set.of("alert", "record", "expr", "for", "keep_firing_for", "labels", "annotations");
+
+    private static final List<String> GROUP_MEMBERS =
+            List.of("name", "interval", "query_offset", "limit", "labels", "rules");
+
+    private final String file;
+    private final boolean checksTemplates;
+
+    private RuleFile(String file, boolean checksTemplates) {
+        this.checksTemplates = checksTemplates;
+        this.file = file;
+    }
+
+    /**
+     * The groups of a file.
+     *
+     * @throws AlertingException if one of them could not be evaluated
+     */
+    public static List<RuleGroup> parse(String file, String text) {
+        JsonNode tree = Json.tree(text);
+        RuleFile reader = new RuleFile(file, true);
+        List<RuleGroup> groups = new ArrayList<>();
+        if (!tree.has("groups") && tree.path("rules").isEmpty()) {
+            throw AlertingException.invalid("the body has no rules and no groups");
+        }
+        if (tree.has("groups")) {
+            Json.checkMembers(tree, List.of("groups"));
+        }
+        nodes(tree).forEach(group -> Json.checkMembers(group, GROUP_MEMBERS));
+        nodes(tree).forEach(group -> groups.add(reader.group(group)));
+        Set<String> names = new HashSet<>();
+        for (RuleGroup group : groups) {
+            if (!names.add(group.name())) {
+                throw AlertingException.invalid("groupname: \"" + group.name() + "\" is repeated in the same file");
+            }
+        }
+        return groups;
+    }
+
+    /** The groups of a file, or the file itself if it is one group. */
+    public static List<JsonNode> nodes(JsonNode tree) {
+        return tree.has("groups") ? items(tree, "groups") : List.of(tree);
+    }
+
+    private static List<JsonNode> items(JsonNode node, String member) {
+        if (node.hasNonNull(member) && !node.get(member).isArray()) {
+            throw AlertingException.invalid(member + " must be a list");
+        }
+        List<JsonNode> items = new ArrayList<>();
+        node.path(member).forEach(items::add);
+        return items;
+    }
+
+    /** Parses a group from the log. A faulty template spoils its own text, not the whole group. */
+    public static RuleGroup stored(String file, String text) {
+        return new RuleFile(file, false).group(nodes(Json.tree(text)).get(0));
+    }
+
+    private RuleGroup group(JsonNode node) {
+        String name = node.path("name").asText(file);
+        String place = "group \"" + name + "\"";
+        if (!node.has("rules")) {
+            throw AlertingException.invalid(place + " has no rules");
+        }
+        try {
+            return group(name, place, node);
+        } catch (QueryException | TemplateException malformed) {
+            throw refused(place, malformed.getMessage());
+        }
+    }
+
+    private RuleGroup group(String name, String place, JsonNode node) {
+        List<Rule> read = new ArrayList<>();
+        for (JsonNode rule : items(node, "rules")) {
+            read.add(rule(place + ", rule " + (read.size() + 1), rule, checksTemplates));
+        }
+        Map<String, String> labels = Json.texts(node.path("labels"));
+        if (checksTemplates) {
+            labels.values().forEach(Template::check);
+        }
+        return new RuleGroup(
+                file,
+                name,
+                duration(node, "interval"),
+                duration(node, "query_offset"),
+                node.path("limit").asInt(0),
+                labels,
+                numbered(read));
+    }
+
+    /** Numbers the rules that share a name. Equal rules get one number, and so the same alerts. */
+    private static List<Rule> numbered(List<Rule> rules) {
+        Map<String, Integer> counts = new HashMap<>();
+        Map<Rule, Rule> firsts = new HashMap<>();
+        List<Rule> numbered = new ArrayList<>();
+        for (Rule rule : rules) {
+            int before = counts.merge(rule.title(), 1, Integer::sum) - 1;
+            numbered.add(firsts.computeIfAbsent(rule, first -> first.withNamesakes(before)));
+        }
+        return List.copyOf(numbered);
+    }
+
+    /**
+     * One rule.
+     *
+     * @param place what a refusal begins with
+     */
+    public static Rule rule(String place, JsonNode node) {
+        return rule(place, node, true);
+    }
+
+    private static Rule rule(String place, JsonNode node, boolean checksTemplates) {
+        String alert = node.path("alert").asText("");
+        String recorded = node.path("record").asText("");
+        String expression = node.path("expr").asText("");
+        node.fieldNames().forEachRemaining(member -> {
+            if (!RULE_MEMBERS.contains(member)) {
+                throw refused(place, "field " + member + " not found in a rule");
+            }
+        });
+        if (alert.isEmpty() == recorded.isEmpty()) {
+            throw refused(place, "one of 'record' or 'alert' must be set");
+        }
+        if (expression.isEmpty()) {
+            throw refused(place, "field 'expr' must be set in rule");
+        }
+        try {
+            Engine.check(expression);
+            long hold = duration(node, "for");
+            long keep = duration(node, "keep_firing_for");
+            Map<String, String> annotations = Json.texts(node.path("annotations"));
+            if (alert.isEmpty() && (hold > 0 || keep > 0 || !annotations.isEmpty())) {
+                throw refused(place, "'for', 'keep_firing_for' and annotations need an alert rule");
+            }
+            Map<String, String> labels = Json.texts(node.path("labels"));
+            if (checksTemplates && !alert.isEmpty()) {
+                labels.values().forEach(Template::check);
+                annotations.values().forEach(Template::check);
+            }
+            return new Rule(alert, recorded, expression, hold, keep, labels, annotations, 0);
+        } catch (QueryException malformed) {
+            throw refused(place, "could not parse expression: " + malformed.getMessage());
+        } catch (TemplateException malformed) {
+            throw refused(place, malformed.getMessage());
+        }
+    }
+
+    private static AlertingException refused(String place, String why) {
+        return AlertingException.invalid(place + ": " + why);
+    }
+
+    private static long duration(JsonNode node, String member) {
+        return node.hasNonNull(member) ? Durations.millis(node.get(member).asText()) : 0;
+    }
+}

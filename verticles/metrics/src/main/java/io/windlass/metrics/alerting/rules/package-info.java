@@ -1,0 +1,2 @@
+/** The rule files of Prometheus. */
+package io.windlass.metrics.alerting.rules;

@@ -1,0 +1,52 @@
+package io.windlass.metrics.promql.limits;
+
+import java.util.Locale;
+
+/** A failed query, with the error message of Prometheus. */
+public final class QueryException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /** Reasons as the HTTP API names them in {@code errorType}. */
+    public enum Kind {
+        BAD_DATA,
+        EXECUTION,
+        TIMEOUT,
+        UNAVAILABLE;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Kind kind;
+
+    private QueryException(Kind kind, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+    }
+
+    /** A query that cannot be read. */
+    public static QueryException badData(String message) {
+        return new QueryException(Kind.BAD_DATA, message);
+    }
+
+    /** A query that fails on the samples it finds. */
+    public static QueryException execution(String message) {
+        return new QueryException(Kind.EXECUTION, message);
+    }
+
+    /** A query that took longer than it may. */
+    public static QueryException timeout(String message) {
+        return new QueryException(Kind.TIMEOUT, message);
+    }
+
+    /** A query for which others leave no memory at the moment. */
+    static QueryException unavailable(String message) {
+        return new QueryException(Kind.UNAVAILABLE, message);
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+}

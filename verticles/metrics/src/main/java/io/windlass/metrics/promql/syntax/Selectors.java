@@ -1,0 +1,33 @@
+package io.windlass.metrics.promql.syntax;
+
+import io.windlass.metrics.promql.limits.QueryException;
+import java.util.List;
+import java.util.function.LongConsumer;
+
+/** Reads selectors that stand alone, as {@code up{job="node"}}. */
+public final class Selectors {
+
+    private Selectors() {}
+
+    /**
+     * The conditions of a selector.
+     *
+     * @throws QueryException if the text is not a selector
+     */
+    public static List<Matcher> parse(String text) {
+        return parse(text, Matchers.limit());
+    }
+
+    /** The selectors of one request; {@code memory} gets their bytes. */
+    public static List<List<Matcher>> parseAll(List<String> texts, LongConsumer memory) {
+        LongConsumer shared = Matchers.limit().andThen(memory);
+        return texts.stream().map(text -> parse(text, shared)).toList();
+    }
+
+    private static List<Matcher> parse(String text, LongConsumer memory) {
+        if (Parser.parse(text, DurationParser.Scope.UNKNOWN, memory, false) instanceof Expression.Selector selector) {
+            return selector.matchers();
+        }
+        throw QueryException.badData("invalid parameter \"match[]\": it has to be a selector");
+    }
+}

@@ -1,0 +1,2 @@
+/** Packs the samples of one series into bits. */
+package io.windlass.metrics.tsdb.chunk;
