@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * Reads the metrics of a push: the text format, or delimited messages of {@code
  * io.prometheus.client.MetricFamily}.
  */
+@SuppressWarnings("NonCanonicalType") // The canonical names of the messages have the version of their generator.
 final class PushBody implements Exposition.Reader {
     private static final List<String> TYPES =
             List.of("counter", "gauge", "summary", "unknown", "histogram", "gaugehistogram");
