@@ -4,6 +4,7 @@ import io.windlass.kernel.effect.HttpCall;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.metrics.alerting.notify.GroupedAlert;
 import io.windlass.metrics.alerting.notify.NotificationMeters;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import io.windlass.metrics.config.Json;
 import java.util.List;
 import java.util.Map;
@@ -101,12 +102,10 @@ final class AlertmanagerClient {
 
     /** The request that posts {@code alerts} to the Alertmanager at {@code url}. */
     static HttpCall call(int tenant, String url, List<GroupedAlert> alerts, long now) {
-        return new HttpCall(
-                "POST",
+        return HttpCall.post(
+                tenant,
                 url.replaceFirst("/*$", "/api/v2/alerts"),
-                Map.of("Content-Type", "application/json"),
-                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()),
-                tenant);
+                Json.write(alerts.stream().map(alert -> postable(alert, now)).toList()));
     }
 
     private static Map<String, Object> postable(GroupedAlert alert, long now) {

@@ -7,6 +7,7 @@ import io.windlass.metrics.alerting.notify.AlertGroup;
 import io.windlass.metrics.alerting.notify.Integration;
 import io.windlass.metrics.alerting.notify.Notification;
 import io.windlass.metrics.alerting.notify.Receiver;
+import io.windlass.metrics.alerting.routing.RouteNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -217,7 +218,8 @@ final class Dispatcher {
             AlertGroup news = new AlertGroup(
                     group.route().receiver(),
                     group.notice().key(),
-                    group.route().groupKey(group.notice()),
+                    group.route()
+                            .groupKey(group.notice().labels(), group.notice().key()),
                     group.notice().labels(),
                     all.stream().map(SentAlert::grouped).toList(),
                     firedAt + "/" + group.notice().count(),

@@ -5,7 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.edge.cluster.PeerCalls;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.remote.ClusterPeers;
 import io.windlass.metrics.remote.SampleHolding;
 import java.time.Duration;

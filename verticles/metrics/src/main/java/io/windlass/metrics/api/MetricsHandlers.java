@@ -10,7 +10,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.metrics.alerting.Entries;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -87,7 +87,7 @@ public final class MetricsHandlers {
         ask(path("GET /api/v1/labels", "Lists the label names").may(MATCH, "start", "end", "limit"), query::labelNames);
         ask(
                 path("GET /api/v1/query_exemplars", "Returns an empty list, since exemplars are not stored"),
-                asked -> ApiEnvelope.texts(List.of()));
+                asked -> ApiEnvelope.success(List.of()));
         ask(
                 path("GET /api/v1/label/{name}/values", "Lists the values of a label")
                         .may(MATCH, "start", "end", "limit"),

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.metrics.ingest.MetricMetadata;
-import io.windlass.metrics.promql.Matcher;
-import io.windlass.metrics.promql.QueryException;
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.syntax.Matcher;
 import io.windlass.metrics.tsdb.Cardinality;
 import io.windlass.metrics.tsdb.Retention;
 import io.windlass.metrics.tsdb.SampleStore;
@@ -140,16 +140,12 @@ public final class StoreApi {
 
     /** The build information by which tools detect the server. */
     static ApiAnswer build(String version) throws IOException {
-        return ApiEnvelope.success(json -> {
-            json.writeStartObject();
-            // Grafana chooses its requests by the version of Prometheus.
-            json.writeStringField("version", "3.0.0");
-            json.writeStringField("revision", version);
-            json.writeStringField("branch", "windlass");
-            json.writeStringField("buildUser", "");
-            json.writeStringField("buildDate", "");
-            json.writeStringField("goVersion", "");
-            json.writeEndObject();
-        });
+        // Grafana chooses its requests by the version of Prometheus.
+        ObjectNode build = JSON.createObjectNode()
+                .put("version", "3.0.0")
+                .put("revision", version)
+                .put("branch", "windlass");
+        return ApiEnvelope.success(
+                build.put("buildUser", "").put("buildDate", "").put("goVersion", ""));
     }
 }

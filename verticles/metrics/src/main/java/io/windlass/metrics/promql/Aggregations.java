@@ -1,6 +1,11 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.math.Quantiles;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Numbers;
+import io.windlass.metrics.promql.syntax.Escapes;
+import io.windlass.metrics.promql.syntax.Expression;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -83,7 +88,7 @@ final class Aggregations {
             return column;
         }
         context.histograms().ignored(aggregation);
-        return new Column(column.labels(), column.unnamed(), NativeHistograms.left(column.values()));
+        return column.with(NativeHistograms.left(column.values()));
     }
 
     /** The columns with only those values that are chosen at their step. */

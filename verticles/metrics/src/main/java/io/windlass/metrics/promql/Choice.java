@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.Aggregator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +48,7 @@ final class Choice {
         }
         for (int i = 0; i < group.size(); i++) {
             Column column = group.get(i);
-            Column result = new Column(column.labels(), column.unnamed(), chosen.get(i));
+            Column result = column.with(chosen.get(i));
             if (!result.isEmpty()) {
                 results.add(result);
             }

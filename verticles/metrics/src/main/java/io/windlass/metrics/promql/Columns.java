@@ -1,5 +1,7 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.limits.QueryException;
+import io.windlass.metrics.promql.series.Labels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +45,7 @@ final class Columns {
                     values[i] = change.applyAsDouble(values[i]);
                 }
             }
-            results.add(new Column(column.labels(), column.unnamed(), values));
+            results.add(column.with(values));
         }
         return unnamed(results);
     }

@@ -1,5 +1,8 @@
 package io.windlass.metrics.promql;
 
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.syntax.InfixOperator;
+import io.windlass.metrics.promql.syntax.Matching;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +55,7 @@ final class SetOperation {
             for (int i = 0; i < values.length; i++) {
                 values[i] = counterpart[i] == wanted ? values[i] : Column.ABSENT;
             }
-            Column result = new Column(column.labels(), column.unnamed(), values);
+            Column result = column.with(values);
             if (!result.isEmpty()) {
                 results.add(result);
             }

@@ -4,6 +4,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
@@ -11,6 +12,8 @@ import io.windlass.kernel.effect.HttpOptions.Tls;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -43,6 +46,18 @@ final class ClientTls {
                     .setKeyValue(Buffer.buffer(tls.key().text())));
         }
         return options;
+    }
+
+    /** Makes blocking sockets with the authorities and the key of {@code options}. */
+    static SSLSocketFactory sockets(Vertx vertx, ClientSSLOptions options) throws Exception {
+        KeyCertOptions key = options.getKeyCertOptions();
+        TrustOptions trust = options.getTrustOptions();
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                key == null ? null : key.getKeyManagerFactory(vertx).getKeyManagers(),
+                trust == null ? null : trust.getTrustManagerFactory(vertx).getTrustManagers(),
+                null);
+        return context.getSocketFactory();
     }
 
     /** Authorities that stay equal when Vert.x copies the options. */

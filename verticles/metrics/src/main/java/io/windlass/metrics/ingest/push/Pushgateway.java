@@ -8,8 +8,8 @@ import io.windlass.metrics.alertstore.PushedGroups.Stored;
 import io.windlass.metrics.config.AlertingException;
 import io.windlass.metrics.ingest.MetricMetadata;
 import io.windlass.metrics.ingest.RemoteWrite;
-import io.windlass.metrics.promql.Labels;
-import io.windlass.metrics.promql.Series;
+import io.windlass.metrics.promql.series.Labels;
+import io.windlass.metrics.promql.series.Series;
 import io.windlass.metrics.tsdb.Arrival;
 import io.windlass.metrics.tsdb.NoRoomException;
 import io.windlass.metrics.tsdb.WireException;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Pushgateway {
     private static final Logger LOG = LoggerFactory.getLogger(Pushgateway.class);
-    private static final double STALE = Double.longBitsToDouble(Series.STALE);
+
     private static final int STRIPES = 64;
     private static final int ATTEMPTS = 5;
     private static final int PAGE_GROUPS = 200;
@@ -79,7 +79,7 @@ public final class Pushgateway {
             throws IOException {
         try (Arrival arrival = write.arrival(tenant)) {
             arrival.take(body.length + (long) EXPANSION * Math.min(body.length, 1 << 20));
-            Map<String, PushedGroup.Family> pushed = PushBody.read(key, body, type);
+            Map<String, PushedGroup.Family> pushed = PushBody.read(key, body, type, arrival);
             return change(tenant, key, old -> old.with(pushed, isWhole, clock.getAsLong()));
         } catch (WireException refused) {
             change(tenant, key, old -> old.failedAt(clock.getAsLong()));
@@ -116,7 +116,7 @@ public final class Pushgateway {
                     return Optional.empty();
                 }
                 Map<Labels, Double> samples = new HashMap<>();
-                old.ifPresent(one -> one.samples().keySet().forEach(of -> samples.put(of, STALE)));
+                old.ifPresent(one -> one.samples().keySet().forEach(of -> samples.put(of, Series.STALE_MARKER)));
                 next.ifPresent(one -> samples.putAll(one.samples()));
                 long revision = found.isEmpty() ? 0 : found.get(0).revision();
                 List<String> text = next.isEmpty() ? List.of() : next.get().pieces();
