@@ -21,6 +21,8 @@ import java.util.function.Function;
  * @param <C> the connection type
  */
 public final class ClientPort<C extends ClientPort.Client> {
+    private static final long LEAVE_MILLIS = 50;
+
     private final OpenConnections open;
     private final ConnectionBounds bounds;
     private final Function<NetSocketInternal, C> maker;
@@ -83,10 +85,14 @@ public final class ClientPort<C extends ClientPort.Client> {
      */
     public Future<Void> leave(Vertx vertx, Duration time, Consumer<C> end) {
         isLeaving = true;
-        return Leaving.within(vertx, time, () -> {
+        long endNanos = System.nanoTime() + time.toNanos();
+        return Future.future(left -> vertx.setPeriodic(1, LEAVE_MILLIS, turn -> {
             forEach(end);
-            return clients.isEmpty();
-        });
+            if (clients.isEmpty() || System.nanoTime() - endNanos > 0) {
+                vertx.cancelTimer(turn);
+                left.tryComplete();
+            }
+        }));
     }
 
     /** Applies {@code action} to a copy of the client set, so connections may close meanwhile. */

@@ -144,7 +144,7 @@ class CallersTest {
     }
 
     private Optional<Caller> find(String authorization) {
-        return callers.find(new Credentials(Optional.of(authorization), Optional.empty(), "/", ""));
+        return callers.find(new Credentials(Optional.of(authorization), Optional.empty()));
     }
 
     static Set<Scope> scopes(Caller caller) {

@@ -122,7 +122,7 @@ public final class CounterFeature implements Feature<CounterFeature.Counters> {
                         "/v1/counters/{id}/add/batch",
                         List.of(),
                         new Verb.Batch<>("counts", add(), count())),
-                endpoint(203, Endpoint.Method.POST, "/v1/counters/{id}:reset", List.of(ID), reset()),
+                endpoint(203, Endpoint.Method.POST, "/v1/counters/{id}/reset", List.of(ID), reset()),
                 // A bug: the verb reads a field that the endpoint does not declare.
                 endpoint(204, Endpoint.Method.POST, "/v1/counters/broken", List.of(), reset()));
     }

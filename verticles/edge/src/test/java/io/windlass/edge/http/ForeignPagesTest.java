@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node without keys, and a browser that shows pages of other sites. */
 class ForeignPagesTest {
-    private static final String RESET = "POST /v1/counters/visits:reset";
+    private static final String RESET = "POST /v1/counters/visits/reset";
     private static final String UPGRADE = String.join(
             "\r\n",
             "Upgrade: websocket",

@@ -24,7 +24,7 @@ class FullNodeTest {
     void start() throws Exception {
         server = new ServerFixture();
         client = server.connect();
-        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n\r\n")
+        client.send("POST /v1/counters/visits/reset HTTP/1.1\r\nHost: x\r\n\r\n")
                 .read();
         server.service.full(true);
     }

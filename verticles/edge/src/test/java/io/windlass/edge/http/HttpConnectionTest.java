@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The ways in which clients end connections. */
 class HttpConnectionTest {
     private static final String ADD = "/v1/counters/visits/add";
-    private static final String RESET = "POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n";
+    private static final String RESET = "POST /v1/counters/visits/reset HTTP/1.1\r\nHost: x\r\n";
 
     private ServerFixture server;
     private RawClient client;

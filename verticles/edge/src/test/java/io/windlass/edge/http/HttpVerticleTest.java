@@ -53,9 +53,9 @@ public class HttpVerticleTest {
 
     @Test
     void aBodyMayBeLeftOut() throws Exception {
-        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\n\r\n");
+        client.send("POST /v1/counters/visits/reset HTTP/1.1\r\nHost: x\r\n\r\n");
         assertEquals(201, client.read().status());
-        client.send("POST /v1/counters/visits:reset HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
+        client.send("POST /v1/counters/visits/reset HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
         assertEquals(200, client.read().status());
     }
 

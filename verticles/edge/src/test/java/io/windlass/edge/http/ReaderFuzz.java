@@ -35,7 +35,7 @@ class ReaderFuzz {
 
     private static PathTrie<String> paths() {
         PathTrie<String> paths = new PathTrie<>();
-        for (String path : new String[] {"/a", "/a/{x}", "/a/{x}/b", "/a/{x}:go", "/{x}/{y}/c", "/a/b/{z}"}) {
+        for (String path : new String[] {"/a", "/a/{x}", "/a/{x}/b", "/a/{x}/go", "/{x}/{y}/c", "/a/b/{z}"}) {
             paths.add("GET", path, path);
         }
         paths.add("POST", "/a/{x}/post", "/a/{x}/post");

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param number identifies the endpoint in binary protocols; unique across all features, never
  *     reused
  * @param method the HTTP method
- * @param path literal segments, {@code {name}} and {@code {name}:verb}
+ * @param path literal segments and {@code {name}}
  * @param access the scope that an API key needs, which may depend on the request
  * @param summary a one-line description
  * @param fields the fields of path, query and body, in the order of validation

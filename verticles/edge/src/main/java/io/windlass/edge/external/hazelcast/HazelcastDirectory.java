@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.windlass.edge.external.EngineStatus;
 import io.windlass.edge.node.hosting.Directory;
+import io.windlass.edge.store.Daemons;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +24,8 @@ public final class HazelcastDirectory implements Directory {
 
     private final DirectorySettings settings;
     private final Map<Integer, Lead> known = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "directory");
-        made.setDaemon(true);
-        return made;
-    });
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Daemons.named("directory"));
     private final EngineStatus status = new EngineStatus(
             "The Hazelcast directory of leaders is unreachable; the" + " node continues without it",
             "The Hazelcast directory of leaders is reachable again");

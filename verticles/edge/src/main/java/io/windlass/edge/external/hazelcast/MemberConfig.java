@@ -63,7 +63,7 @@ final class MemberConfig {
 
     private static void network(NetworkConfig network, DirectorySettings settings) {
         Address own = settings.own();
-        network.setPort(own.port()).setPortAutoIncrement(false).setPublicAddress(text(own));
+        network.setPort(own.port()).setPortAutoIncrement(false).setPublicAddress(own.withPort(own.port()));
         JoinConfig join = network.getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
@@ -71,12 +71,7 @@ final class MemberConfig {
                 .setEnabled(true)
                 .setConnectionTimeoutSeconds(CONNECT_SECONDS)
                 .setMembers(settings.members().values().stream()
-                        .map(MemberConfig::text)
+                        .map(one -> one.withPort(one.port()))
                         .toList());
-    }
-
-    private static String text(Address address) {
-        String host = address.host();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.port();
     }
 }

@@ -13,8 +13,7 @@ import io.windlass.kernel.spi.locations.Trails;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -32,8 +31,7 @@ public final class KafkaTrails implements Trails {
     private final KafkaSettings settings;
     private final Trails kept;
     private final WorkerExecutor worker;
-    private final Queue<Told> waiting = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final Queue<Told> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
     private final EngineStatus status =
             new EngineStatus("Kafka is unreachable; locations are buffered", "Kafka accepts locations again");
 
@@ -60,10 +58,7 @@ public final class KafkaTrails implements Trails {
     @Override
     public void add(Thing thing, Location step) {
         kept.add(thing, step);
-        if (waitingCount.get() < WAITING_MAX) {
-            waitingCount.incrementAndGet();
-            waiting.add(new Told(thing, step));
-        }
+        waiting.offer(new Told(thing, step));
     }
 
     /** Steps that were sent stay in the topic. */
@@ -113,7 +108,7 @@ public final class KafkaTrails implements Trails {
         }
         producer.get().partitionsFor(settings.topic());
         for (Told told = waiting.poll(); told != null; told = waiting.poll()) {
-            waitingCount.decrementAndGet();
+
             producer.get().send(record(told), (stored, problem) -> {
                 if (problem == null) {
                     status.succeeded();

@@ -9,10 +9,11 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.ports.Clock;
 import io.windlass.kernel.spi.locations.Trails;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The Redis format of locations, which other programs may read and write.
@@ -67,7 +68,6 @@ record PositionText(String prefix, Clock clock) {
     }
 
     private static long nanos(String time) {
-        OffsetDateTime at = OffsetDateTime.parse(time);
-        return Math.addExact(Math.multiplyExact(at.toEpochSecond(), TimeUnit.SECONDS.toNanos(1)), at.getNano());
+        return Duration.between(Instant.EPOCH, OffsetDateTime.parse(time)).toNanos();
     }
 }

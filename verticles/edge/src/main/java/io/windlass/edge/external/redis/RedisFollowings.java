@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -105,7 +104,8 @@ final class RedisFollowings implements RedisChannels.Listener {
         if (followed != null) {
             text.read(json)
                     .ifPresentOrElse(
-                            step -> followed.reader().add(new Update(followed.thing(), step)), () -> warn(key));
+                            step -> followed.reader().waiting.offer(new Update(followed.thing(), step)),
+                            () -> warn(key));
         }
     }
 
@@ -120,15 +120,7 @@ final class RedisFollowings implements RedisChannels.Listener {
 
     /** The subscriptions of one partition and its queue of location updates. */
     private final class Inbox implements Positions.Following {
-        private final Queue<Update> waiting = new ConcurrentLinkedQueue<>();
-        private final AtomicInteger count = new AtomicInteger();
-
-        void add(Update told) {
-            if (count.get() < UPDATES_MAX) {
-                count.incrementAndGet();
-                waiting.add(told);
-            }
-        }
+        private final Queue<Update> waiting = new LinkedBlockingQueue<>(UPDATES_MAX);
 
         @Override
         public void add(Trails.Thing thing) {
@@ -158,7 +150,7 @@ final class RedisFollowings implements RedisChannels.Listener {
         @Override
         public void take(BiConsumer<Trails.Thing, Trails.Location> reader) {
             for (Update told = waiting.poll(); told != null; told = waiting.poll()) {
-                count.decrementAndGet();
+
                 reader.accept(told.thing(), told.step());
             }
         }

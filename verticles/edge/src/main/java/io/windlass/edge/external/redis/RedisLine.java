@@ -9,6 +9,7 @@ import io.vertx.redis.client.RedisConnection;
 import io.vertx.redis.client.RedisOptions;
 import io.vertx.redis.client.Request;
 import io.vertx.redis.client.Response;
+import io.windlass.edge.external.EngineStatus;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -111,5 +112,12 @@ final class RedisLine {
     private static boolean isNoMaster(Throwable problem) {
         String reply = problem.toString();
         return reply.contains("READONLY ") || reply.contains("MASTERDOWN ");
+    }
+
+    /** Logs an error reply. A lost connection is logged by the client. */
+    static void logRefusal(EngineStatus status, Throwable problem) {
+        if (isRefusal(problem)) {
+            status.failed(problem);
+        }
     }
 }

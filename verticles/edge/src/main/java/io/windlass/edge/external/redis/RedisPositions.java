@@ -103,7 +103,7 @@ public final class RedisPositions implements Positions {
                 .onSuccess(taken -> status.succeeded())
                 .onFailure(problem -> {
                     requeue(batch);
-                    log(problem);
+                    RedisLine.logRefusal(status, problem);
                 })
                 .map(batch.size());
     }
@@ -140,13 +140,6 @@ public final class RedisPositions implements Positions {
             String json = text.write(update.thing(), update.step());
             requests.add(Request.cmd(Command.SET).arg(key).arg(json).arg("PX").arg(millis));
             requests.add(Request.cmd(Command.SPUBLISH).arg(key).arg(json));
-        }
-    }
-
-    /** Logs error replies only; {@link RedisClient} logs outages. */
-    private void log(Throwable problem) {
-        if (RedisLine.isRefusal(problem)) {
-            status.failed(problem);
         }
     }
 }

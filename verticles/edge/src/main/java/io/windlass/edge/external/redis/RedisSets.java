@@ -16,7 +16,7 @@ import java.util.function.Function;
  * Reads the sorted sets that {@link RedisSink} writes, once they have the scores of all partitions:
  * a Redis that has lost its data would give wrong ranks until then.
  */
-public final class RedisSets implements SortedSets {
+public record RedisSets(RedisClient client, int partitions) implements SortedSets {
     /**
      * Returns the first member's index, the number of higher scores, then members and scores. The
      * arguments are either a start index and the count minus one, or the counts before and after a
@@ -40,19 +40,6 @@ public final class RedisSets implements SortedSets {
     /** The same for a set whose lowest score is first. */
     private static final String ASCENDING_STRETCH =
             STRETCH.replace("ZREV", "Z").replace("'(' .. members[2], '+inf'", "'-inf', '(' .. members[2]");
-
-    private final RedisClient client;
-    private final int partitions;
-
-    /**
-     * Reads over the node's connection.
-     *
-     * @param partitions how many partitions have leaderboards
-     */
-    public RedisSets(RedisClient client, int partitions) {
-        this.client = client;
-        this.partitions = partitions;
-    }
 
     @Override
     public boolean isThere() {

@@ -68,7 +68,7 @@ public final class RedisSink implements EventSink {
                 .compose(line -> position(line, partition))
                 .onSuccess(onKnown::accept)
                 .onFailure(problem -> {
-                    log(problem);
+                    RedisLine.logRefusal(status, problem);
                     client.later(() -> reached(partition, noted, onKnown));
                 });
     }
@@ -109,7 +109,7 @@ public final class RedisSink implements EventSink {
                     if (result.succeeded()) {
                         status.succeeded();
                     } else {
-                        log(result.cause());
+                        RedisLine.logRefusal(status, result.cause());
                     }
                     onDone.accept(result.succeeded());
                 });
@@ -192,13 +192,6 @@ public final class RedisSink implements EventSink {
     @Override
     public void stop() {
         client.stop();
-    }
-
-    /** Logs error replies only; {@link RedisClient} logs outages. */
-    private void log(Throwable problem) {
-        if (RedisLine.isRefusal(problem)) {
-            status.failed(problem);
-        }
     }
 
     private Request command(Told told) {

@@ -37,38 +37,29 @@ final class BatchExchange implements BodyCollector.Receiver {
         collect(Optional.empty());
     }
 
-    /** Answers without reading the body. */
-    void refuse(Optional<Problem> why) {
-        collect(why);
-    }
-
-    private void collect(Optional<Problem> refusal) {
-        new BodyCollector(request, handler.body(), this).begin(refusal);
-    }
-
     @Override
     public void refused(Problem why) {
-        answer(why);
+        handler.meter().answered(Responder.send(request.response(), why), startNanos);
     }
 
     @Override
     public void body(byte[] bytes) {
         if (!context.orElseThrow().caller().isValid()) {
-            answer(Gate.ENDED);
+            refused(Gate.ENDED);
             return;
         }
         if (bytes.length > 0 && !MediaTypes.isJson(request)) {
-            answer(MediaTypes.unsupported(request, "application/json or application/x-ndjson"));
+            refused(MediaTypes.unsupported(request, "application/json or application/x-ndjson"));
             return;
         }
         Optional<Malformed> parameter = QueryString.unknown(request.query());
         if (parameter.isPresent()) {
-            answer(Problem.of(parameter.get()));
+            refused(Problem.of(parameter.get()));
             return;
         }
         handler.heavy()
                 .run(bytes.length, () -> call(bytes))
-                .onSuccess(refusal -> refusal.ifPresent(this::answer))
+                .onSuccess(refusal -> refusal.ifPresent(this::refused))
                 .onFailure(this::fail);
     }
 
@@ -93,11 +84,12 @@ final class BatchExchange implements BodyCollector.Receiver {
                 .onFailure(this::fail);
     }
 
-    private void answer(Problem problem) {
-        handler.meter().answered(Responder.send(request.response(), problem), startNanos);
-    }
-
     private void fail(Throwable bug) {
         handler.meter().answered(Responder.fail(request.response(), bug), startNanos);
+    }
+
+    /** Reads the body, or sends the refusal and discards the body. */
+    void collect(Optional<Problem> refusal) {
+        new BodyCollector(request, handler.body(), this).begin(refusal);
     }
 }

@@ -58,11 +58,11 @@ public record HttpBatchHandler<S>(
         HttpGate.Entry entry = gate.admit(request, permission);
         BatchExchange exchange = new BatchExchange(this, request, startNanos);
         if (entry.refusal().isPresent()) {
-            exchange.refuse(entry.refusal());
+            exchange.collect(entry.refusal());
             return;
         }
         if (batch.isFull()) {
-            exchange.refuse(Optional.of(Problem.OVERLOADED));
+            exchange.collect(Optional.of(Problem.OVERLOADED));
             return;
         }
         BatchContext context = BatchContext.of(entry.caller(), path, permission);
@@ -72,7 +72,7 @@ public record HttpBatchHandler<S>(
         }
         Optional<Problem> refusal = LineExchange.refusal(request, batch.reader().limits());
         if (refusal.isPresent()) {
-            exchange.refuse(refusal);
+            exchange.collect(refusal);
         } else {
             new LineExchange(this, request, context, startNanos).begin();
         }

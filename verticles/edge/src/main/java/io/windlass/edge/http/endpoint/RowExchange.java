@@ -125,12 +125,11 @@ final class RowExchange {
         if (!hasBegun) {
             begin(reply, next.filter(any -> isOnePage));
         }
+        writeRows(page);
         if (next.isEmpty() || isOnePage) {
-            writeRows(page);
             response.end(format.tail());
             handler.meter().answered(200, startNanos);
         } else {
-            writeRows(page);
             Runnable more = () -> Responder.attempt(response, () -> ask(pages, next.get()));
             whenWritable(() -> PageTurns.here().later(more));
         }

@@ -17,17 +17,10 @@ import io.windlass.kernel.endpoint.Permission;
 import java.util.Optional;
 
 /** Admits HTTP requests: authentication, rate limiting and authorization. Used on event loops. */
-public final class HttpGate {
+public record HttpGate(Callers callers) {
     private static final AttributeKey<Caller> CALLER = AttributeKey.valueOf("windlass-caller");
     private static final Problem STARTING =
             Problem.of(new Unavailable(Unavailable.Reason.STARTING, "the node has not loaded its keys yet"));
-
-    private final Callers callers;
-
-    /** A gate for these callers. */
-    public HttpGate(Callers callers) {
-        this.callers = callers;
-    }
 
     /**
      * The result of admitting a caller.

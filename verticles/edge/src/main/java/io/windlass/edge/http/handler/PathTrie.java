@@ -15,15 +15,12 @@ import java.util.TreeSet;
  * Finds the value for a method and a path.
  *
  * <pre>
- *   /v1/accounts/{id}          a segment is literal text, {name} or {name}:verb
+ *   /v1/accounts/{id}          a segment is literal text or {name}
  *   /v1/accounts/{id}/freeze
- *   /v1/counters/{id}:reset    of "family:alice:reset" the id is "family:alice"
  * </pre>
  *
- * <p>Literal text is tried before {@code {name}:verb}, that before {@code {name}}; the search
- * backtracks if a branch has no match for the path and method. A verb is the text after the last
- * {@code :} of the segment as the client wrote it, so an id that ends like a verb can be sent with
- * {@code %3A}. Parameters are percent-decoded after the path is split at {@code /}.
+ * <p>Literal text is tried before {@code {name}}; the search backtracks if a branch has no match for the path and
+ * method. Parameters are percent-decoded after the path is split at {@code /}.
  *
  * <p>Filled before it is used; then read from any thread.
  *
@@ -62,17 +59,13 @@ public final class PathTrie<T> {
         Node<T> node = root;
         boolean isLiteral = true;
         for (String segment : pattern.substring(1).split("/", -1)) {
-            int end = segment.indexOf('}');
             if (!segment.startsWith("{")) {
                 node = node.literals.computeIfAbsent(segment, key -> new Node<>());
-            } else if (end == segment.length() - 1) {
-                isLiteral = false;
-                node = node.parameter();
             } else {
-                Invariant.hold(end > 0 && segment.charAt(end + 1) == ':', "a verb needs ':': " + pattern);
+                Invariant.hold(segment.endsWith("}"), "a parameter is a whole segment: " + pattern);
                 isLiteral = false;
-                String verb = segment.substring(end + 2);
-                node = node.verbs.computeIfAbsent(verb, key -> new Node<>());
+                node.parameter = Optional.of(node.parameter.orElseGet(Node::new));
+                node = node.parameter.get();
             }
         }
         Invariant.hold(node.targets.put(method, target) == null, "declared twice: " + method + pattern);
@@ -94,50 +87,32 @@ public final class PathTrie<T> {
         if (segments.length > DEPTH_MAX) {
             return new Match.Absent<>();
         }
-        Search<T> search = new Search<>(method, segments);
-        if (!search.decode()) {
-            return new Match.BadEncoding<>();
+        for (int i = 0; i < segments.length; i++) {
+            Optional<String> decoded = Percent.decode(segments[i]);
+            if (decoded.isEmpty()) {
+                return new Match.BadEncoding<>();
+            }
+            segments[i] = decoded.get();
         }
-        return search.run(root);
+        return new Search<T>(method, segments).run(root);
     }
 
     private static final class Node<T> {
         private final Map<String, Node<T>> literals = new HashMap<>();
-        private final Map<String, Node<T>> verbs = new HashMap<>();
-        private final List<Node<T>> parameters = new ArrayList<>(1);
+        private Optional<Node<T>> parameter = Optional.empty();
         private final Map<String, T> targets = new TreeMap<>();
-
-        Node<T> parameter() {
-            if (parameters.isEmpty()) {
-                parameters.add(new Node<>());
-            }
-            return parameters.get(0);
-        }
     }
 
     /** One walk down the trie. */
     private static final class Search<T> {
         private final String method;
-        private final String[] raw;
-        private final String[] decoded;
+        private final String[] segments;
         private final List<String> values = new ArrayList<>(2);
         private final Set<String> allowed = new TreeSet<>();
 
-        Search(String method, String[] raw) {
+        Search(String method, String[] segments) {
             this.method = method;
-            this.raw = raw;
-            this.decoded = new String[raw.length];
-        }
-
-        boolean decode() {
-            for (int i = 0; i < raw.length; i++) {
-                Optional<String> segment = Percent.decode(raw[i]);
-                if (segment.isEmpty()) {
-                    return false;
-                }
-                decoded[i] = segment.get();
-            }
-            return true;
+            this.segments = segments;
         }
 
         Match<T> run(Node<T> root) {
@@ -149,29 +124,16 @@ public final class PathTrie<T> {
         }
 
         private Optional<T> walk(Node<T> node, int depth) {
-            if (depth == raw.length) {
+            if (depth == segments.length) {
                 allowed.addAll(node.targets.keySet());
                 return Optional.ofNullable(node.targets.get(method));
             }
-            Node<T> literal = node.literals.get(decoded[depth]);
+            Node<T> literal = node.literals.get(segments[depth]);
             Optional<T> found = literal == null ? Optional.empty() : walk(literal, depth + 1);
-            if (found.isEmpty() && !node.verbs.isEmpty()) {
-                found = walkVerb(node, depth);
-            }
-            if (found.isEmpty() && !node.parameters.isEmpty() && !raw[depth].isEmpty()) {
-                found = walkValue(node.parameters.get(0), depth, decoded[depth]);
+            if (found.isEmpty() && node.parameter.isPresent() && !segments[depth].isEmpty()) {
+                found = walkValue(node.parameter.get(), depth, segments[depth]);
             }
             return found;
-        }
-
-        private Optional<T> walkVerb(Node<T> node, int depth) {
-            int colon = raw[depth].lastIndexOf(':');
-            Node<T> verb = colon <= 0 ? null : node.verbs.get(raw[depth].substring(colon + 1));
-            if (verb == null) {
-                return Optional.empty();
-            }
-            String value = Percent.decode(raw[depth].substring(0, colon)).orElseThrow();
-            return walkValue(verb, depth, value);
         }
 
         private Optional<T> walkValue(Node<T> next, int depth, String value) {

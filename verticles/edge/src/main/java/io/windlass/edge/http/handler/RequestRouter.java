@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  *      \--> Vert.x Web: CORS --> pages, the API of metrics --> endpoints --> 404, 405
  * </pre>
  */
-public final class RequestRouter implements Routes {
+public final class RequestRouter {
     private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
     private static final String START = "startNanos";
     private static final String ALLOWED = "allowed";
@@ -61,7 +61,6 @@ public final class RequestRouter implements Routes {
     /**
      * Adds a route outside the table of endpoints. It matches the path that tokens are checked on.
      */
-    @Override
     public void add(String method, String path, HttpHandler handler) {
         List<String> names =
                 PARAMETER.matcher(path).results().map(one -> one.group(1)).toList();

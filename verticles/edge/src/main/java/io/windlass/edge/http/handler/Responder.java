@@ -32,25 +32,16 @@ public final class Responder {
                 Optional.ofNullable(request.headers().get(HttpHeaders.AUTHORIZATION)),
                 query.contains(Credentials.TOKEN)
                         ? Optional.ofNullable(request.getParam(Credentials.TOKEN))
-                        : Optional.empty(),
-                request.path(),
-                query);
+                        : Optional.empty());
     }
 
     /** Sends a reply of the service and returns the status. */
     public static int send(HttpServerResponse response, Reply reply) {
-        return send(response, reply, MediaTypes.JSON);
-    }
-
-    /**
-     * Sends a reply, with the media type {@code type} if it is a success, and returns the status.
-     */
-    public static int send(HttpServerResponse response, Reply reply, CharSequence type) {
         if (!(reply.answer() instanceof Answer.Accepted accepted)) {
             describe(response, reply);
             return send(response, Problem.of(reply.answer()));
         }
-        var unused = send(response, reply, type, JsonWriter.write(accepted.document()));
+        var unused = send(response, reply, MediaTypes.JSON, JsonWriter.write(accepted.document()));
         return accepted.success().status();
     }
 

@@ -2,6 +2,7 @@ package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.request.ProblemKind;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,11 +31,7 @@ final class Common {
     private Common() {}
 
     static ObjectNode reference(String place, String name) {
-        return Tree.object().put("$ref", "#/components/" + place + "/" + name);
-    }
-
-    static void schemas(ObjectNode schemas) {
-        problem(schemas.putObject("Problem"));
+        return Schemas.object().put("$ref", "#/components/" + place + "/" + name);
     }
 
     static void headers(ObjectNode headers) {
@@ -62,12 +59,12 @@ final class Common {
     }
 
     /** The response of one status, with every code it can have. */
-    static ObjectNode problem(List<Trouble> troubles) {
+    static ObjectNode problem(List<ProblemKind> troubles) {
         String description = troubles.stream()
                 .map(trouble -> "`" + trouble.code() + "`: " + trouble.title())
                 .distinct()
                 .collect(Collectors.joining("; "));
-        ObjectNode response = Tree.object().put("description", description);
+        ObjectNode response = Schemas.object().put("description", description);
         int status = troubles.get(0).status();
         if (status == 429 || status == 503) {
             response.putObject("headers").set(RETRY_AFTER, reference("headers", RETRY_AFTER));
@@ -76,11 +73,11 @@ final class Common {
                 .putObject("application/problem+json")
                 .set("schema", reference("schemas", "Problem"));
         ArrayNode codes = response.putArray("x-windlass-codes");
-        new TreeSet<>(troubles.stream().map(Trouble::code).toList()).forEach(codes::add);
+        new TreeSet<>(troubles.stream().map(ProblemKind::code).toList()).forEach(codes::add);
         return response;
     }
 
-    private static void problem(ObjectNode schema) {
+    static void problem(ObjectNode schema) {
         schema.put("type", "object").put("description", "What went wrong (RFC 9457).");
         ObjectNode members = schema.putObject("properties");
         TEXTS.forEach((name, description) ->
@@ -109,5 +106,16 @@ final class Common {
     private static void words(ObjectNode schema, String... words) {
         ArrayNode all = schema.putArray("enum");
         List.of(words).forEach(all::add);
+    }
+
+    /** Adds a parameter to an operation, and returns it. */
+    static ObjectNode parameter(ObjectNode operation, String name, String place) {
+        return operation.withArray("parameters").addObject().put("name", name).put("in", place);
+    }
+
+    /** An operation takes a key, or none on a node without keys. */
+    static ObjectNode secured(ObjectNode operation) {
+        operation.putArray("security").add(Schemas.object()).addObject().putArray(OpenApi.KEY);
+        return operation;
     }
 }

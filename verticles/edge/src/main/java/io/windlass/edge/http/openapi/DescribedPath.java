@@ -108,7 +108,7 @@ public record DescribedPath(
 
     /** The operation of an OpenAPI document. */
     ObjectNode operation() {
-        ObjectNode operation = Tree.object();
+        ObjectNode operation = Schemas.object();
         String name = method.toLowerCase(Locale.ROOT) + Names.subject(path);
         operation.put("operationId", name).put("summary", summary).put(OpenApi.GRANT, grant);
         operation.putArray("tags").add(tag);
@@ -119,15 +119,14 @@ public record DescribedPath(
             content(operation.putObject("requestBody"), body);
         }
         responses(operation.putObject("responses"));
-        operation.putArray("security").addObject();
-        operation.withArray("security").addObject().putArray(OpenApi.KEY);
-        return operation;
+        return Common.secured(operation);
     }
 
     private static void parameter(ObjectNode operation, String place, String name, boolean isRequired) {
-        ObjectNode parameter = operation.withArray("parameters").addObject();
-        parameter.put("name", name).put("in", place).put("required", isRequired);
-        parameter.putObject("schema").put("type", "string");
+        Common.parameter(operation, name, place)
+                .put("required", isRequired)
+                .putObject("schema")
+                .put("type", "string");
     }
 
     private void responses(ObjectNode responses) {

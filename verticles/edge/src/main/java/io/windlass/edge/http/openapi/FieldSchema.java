@@ -8,9 +8,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.windlass.base.check.Invariant;
+import io.windlass.edge.json.JsonWriter;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /** Describes the fields of requests and single values of answers. */
@@ -30,29 +33,27 @@ final class FieldSchema {
 
     /** The schema of a type, with an example. */
     static ObjectNode of(FieldType<?> type, String example) {
-        ObjectNode schema = Tree.of(type.schema());
+        ObjectNode schema = tree(type);
         schema.putArray("examples").add(example(type, example));
         return schema;
     }
 
     /** The schema of a body with {@code fields}; {@code null} is not the same as missing. */
     static ObjectNode body(List<Field<?>> fields) {
-        ObjectNode schema = Tree.object().put("type", "object");
+        ObjectNode schema = Schemas.object().put("type", "object");
         ObjectNode properties = schema.putObject("properties");
         for (Field<?> field : fields) {
             properties.set(field.name(), of(field));
-        }
-        List<Field<?>> required =
-                fields.stream().filter(FieldSchema::isRequired).toList();
-        if (!required.isEmpty()) {
-            required.forEach(field -> schema.withArray("required").add(field.name()));
+            if (isRequired(field)) {
+                schema.withArray("required").add(field.name());
+            }
         }
         return schema;
     }
 
     /** An example body with all {@code fields}. */
     static ObjectNode example(List<Field<?>> fields) {
-        ObjectNode example = Tree.object();
+        ObjectNode example = Schemas.object();
         fields.forEach(field -> example.set(field.name(), example(field.type(), field.example())));
         return example;
     }
@@ -63,7 +64,7 @@ final class FieldSchema {
 
     /** Converts {@code example} to JSON: a string if the type accepts one and is not an integer. */
     static JsonNode example(FieldType<?> type, String example) {
-        boolean isWhole = Tree.of(type.schema()).path("type").asText().equals("integer");
+        boolean isWhole = tree(type).path("type").asText().equals("integer");
         if (!isWhole && takes(type, example)) {
             return TextNode.valueOf(example);
         }
@@ -78,5 +79,13 @@ final class FieldSchema {
 
     private static boolean takes(FieldType<?> type, Object raw) {
         return type.read("example", raw) instanceof Read.Good<?>;
+    }
+
+    private static ObjectNode tree(FieldType<?> type) {
+        try {
+            return JSON.readValue(JsonWriter.write(type.schema()).getBytes(), ObjectNode.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.edge.http.openapi;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.endpoint.Permission;
 import io.windlass.kernel.feature.Feature;
 import java.util.LinkedHashSet;
@@ -11,9 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** Writes the document that describes all endpoints of some features. */
 public final class OpenApi {
@@ -32,7 +32,7 @@ public final class OpenApi {
             queue. A later version may add members to answers, so a client should ignore those
             that it does not know.""";
 
-    private final ObjectNode root = Tree.object();
+    private final ObjectNode root = Schemas.object();
     private final ObjectNode paths;
     private final ObjectNode responses;
     private final Schemas schemas;
@@ -49,7 +49,7 @@ public final class OpenApi {
         paths = root.putObject("paths");
         ObjectNode components = root.putObject("components");
         schemas = new Schemas(components.putObject("schemas"));
-        Common.schemas(components.withObjectProperty("schemas"));
+        Common.problem(components.withObjectProperty("schemas").putObject("Problem"));
         Common.headers(components.putObject("headers"));
         responses = components.putObject("responses");
         components
@@ -69,7 +69,7 @@ public final class OpenApi {
     public static byte[] of(
             String version,
             List<Feature<?>> features,
-            Function<Feature<?>, List<Trouble>> troubles,
+            Function<Feature<?>, List<ProblemKind>> troubles,
             List<DescribedPath> more) {
         OpenApi document = new OpenApi(version);
         features.forEach(feature -> document.add(feature, troubles.apply(feature)));
@@ -84,17 +84,15 @@ public final class OpenApi {
         }
     }
 
-    private <S> void add(Feature<S> feature, List<Trouble> troubles) {
+    private <S> void add(Feature<S> feature, List<ProblemKind> troubles) {
         tags.add(feature.name());
-        Map<Integer, List<Trouble>> byStatus = new TreeMap<>();
-        for (Trouble trouble : troubles) {
-            byStatus.merge(trouble.status(), List.of(trouble), OpenApi::joined);
-        }
+        Map<Integer, List<ProblemKind>> byStatus =
+                new TreeMap<>(troubles.stream().collect(Collectors.groupingBy(ProblemKind::status)));
         byStatus.forEach((status, codes) -> responses.set(feature.name() + "-" + status, Common.problem(codes)));
-        TreeSet<Integer> statuses = new TreeSet<>(byStatus.keySet());
+
         List<Operation> operations = feature.endpoints().stream()
                 .map(one -> new Operation(
-                        feature.name(), Permission.of(feature.access(), one).grant(), one, statuses, schemas))
+                        feature.name(), Permission.of(feature.access(), one).grant(), one, byStatus.keySet(), schemas))
                 .toList();
         // GET responses come first, so that a shared schema is named after the resource.
         operations.forEach(Operation::nameWhatIsRead);
@@ -112,9 +110,5 @@ public final class OpenApi {
         tags.add(path.tag());
         String method = path.method().toLowerCase(Locale.ROOT);
         paths.withObjectProperty(path.path()).set(method, path.operation());
-    }
-
-    private static List<Trouble> joined(List<Trouble> some, List<Trouble> more) {
-        return Stream.concat(some.stream(), more.stream()).toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.windlass.edge.http.openapi;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -48,7 +47,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
     private static final Set<Integer> OF_THE_EDGE = Set.of(405, 408, 414, 417, 426, 431);
 
     ObjectNode describe() {
-        ObjectNode operation = Tree.object();
+        ObjectNode operation = Schemas.object();
         operation.put("operationId", Names.operation(endpoint)).put("summary", endpoint.summary());
         operation.put("x-windlass-number", endpoint.number());
         operation
@@ -58,10 +57,7 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         parameters(operation);
         body(operation);
         responses(operation.putObject("responses"));
-        ArrayNode security = operation.putArray("security");
-        security.addObject();
-        security.addObject().putArray(OpenApi.KEY);
-        return operation;
+        return Common.secured(operation);
     }
 
     private String scopes() {
@@ -70,11 +66,9 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
 
     private void parameters(ObjectNode operation) {
         for (Field<?> field : parameters().toList()) {
-            ObjectNode parameter = operation.withArray("parameters").addObject();
-            parameter.put("name", field.name());
-            parameter.put("in", field.place() == Field.Place.PATH ? "path" : "query");
-            parameter.put("required", FieldSchema.isRequired(field));
-            parameter.set("schema", FieldSchema.of(field));
+            Common.parameter(operation, field.name(), field.place() == Field.Place.PATH ? "path" : "query")
+                    .put("required", FieldSchema.isRequired(field))
+                    .set("schema", FieldSchema.of(field));
         }
         if (endpoint.id().isPresent()) {
             String same = "Supplies " + endpoint.id().get().name() + "; if both are sent, they must match.";
@@ -94,9 +88,10 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
 
     /** Adds an optional header; returns its empty schema for the caller to fill. */
     private static ObjectNode header(ObjectNode operation, String name, String description) {
-        ObjectNode header = operation.withArray("parameters").addObject();
-        header.put("name", name).put("in", "header").put("required", false);
-        return header.put("description", description).putObject("schema");
+        return Common.parameter(operation, name, "header")
+                .put("required", false)
+                .put("description", description)
+                .putObject("schema");
     }
 
     /** The path and query fields; for a batch, the path fields of its items. */

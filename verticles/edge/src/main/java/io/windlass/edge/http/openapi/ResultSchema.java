@@ -20,7 +20,7 @@ final class ResultSchema {
      * @param schemas collects the nested schemas
      */
     static ObjectNode of(Result result, String subject, Schemas schemas) {
-        ObjectNode schema = Tree.object().put("type", "object");
+        ObjectNode schema = Schemas.object().put("type", "object");
         ObjectNode properties = schema.putObject("properties");
         for (Result.Member member : result.members()) {
             properties.set(member.name(), member(member, subject, schemas));
@@ -33,7 +33,7 @@ final class ResultSchema {
 
     /** An example of a typical body, without the rarely present members. */
     static ObjectNode example(Result result) {
-        ObjectNode example = Tree.object();
+        ObjectNode example = Schemas.object();
         for (Result.Member member : result.members()) {
             if (member.presence() == Result.Presence.SOMETIMES) {
                 continue;
@@ -59,7 +59,7 @@ final class ResultSchema {
 
     private static ObjectNode orNull(ObjectNode schema) {
         if (!schema.has("type")) {
-            ObjectNode either = Tree.object();
+            ObjectNode either = Schemas.object();
             either.putArray("anyOf").add(schema).addObject().put("type", "null");
             return either;
         }
@@ -80,7 +80,7 @@ final class ResultSchema {
         if (member.shape() instanceof Result.One one) {
             return schemas.reference(name, of(one.item(), name, schemas));
         }
-        ObjectNode list = Tree.object().put("type", "array");
+        ObjectNode list = Schemas.object().put("type", "array");
         Result item = ((Result.Many) member.shape()).item();
         list.set("items", schemas.reference(name, of(item, name, schemas)));
         return list;

@@ -1,5 +1,6 @@
 package io.windlass.edge.http.openapi;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,5 +30,9 @@ final class Schemas {
             names.put(schema, known);
         }
         return Common.reference("schemas", known);
+    }
+
+    static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
     }
 }

@@ -6,17 +6,13 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.handler.DescribedHandler;
 import io.windlass.edge.http.handler.HttpHandler;
+import io.windlass.edge.http.handler.RequestRouter;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.feature.Feature;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -27,8 +23,7 @@ public final class DocsPages {
     private static final CharSequence CSS = HttpHeaders.createOptimized("text/css; charset=utf-8");
     private static final CharSequence SCRIPT = HttpHeaders.createOptimized("text/javascript; charset=utf-8");
     private static final String ASSETS = "/docs/assets/{version}/";
-    private static final String WEBJAR = "META-INF/resources/webjars/swagger-ui/";
-    private static final String WEBJAR_VERSION = "META-INF/maven/org.webjars/swagger-ui/pom.properties";
+    private static final String WEBJAR = "/META-INF/resources/webjars/swagger-ui/";
 
     private static final String POLICY =
             "default-src 'none'; script-src 'self'; img-src 'self' data:; connect-src 'self';"
@@ -55,7 +50,7 @@ public final class DocsPages {
     private final Vertx vertx;
     private final NodeStatus status;
     private final HttpHandler description;
-    private final String version = version();
+    private final String version = Resources.version("org.webjars", "swagger-ui");
     private final Map<String, Buffer> files = new ConcurrentHashMap<>();
 
     /**
@@ -69,14 +64,14 @@ public final class DocsPages {
         this.description = new DescriptionPage(vertx, status.version(), features, more);
     }
 
-    public void addTo(Routes handlers) {
-        handlers.add("GET", "/openapi.json", description);
+    public void addTo(RequestRouter router) {
+        router.add("GET", "/openapi.json", description);
         // Kept for compatibility with the first release.
-        handlers.add("GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
-        handlers.add("GET", "/docs/", (request, path, startNanos) -> manual(request.response(), "index"));
-        handlers.add("GET", "/docs/{page}", (request, path, startNanos) -> manual(request.response(), path.get(0)));
-        asset(handlers, "swagger-ui.css", CSS, WEBJAR + version + "/swagger-ui.css");
-        asset(handlers, "swagger-ui-bundle.js", SCRIPT, WEBJAR + version + "/swagger-ui-bundle.js");
+        router.add("GET", "/docs", (request, path, startNanos) -> manual(request.response(), API));
+        router.add("GET", "/docs/", (request, path, startNanos) -> manual(request.response(), "index"));
+        router.add("GET", "/docs/{page}", (request, path, startNanos) -> manual(request.response(), path.get(0)));
+        asset(router, "swagger-ui.css", CSS);
+        asset(router, "swagger-ui-bundle.js", SCRIPT);
     }
 
     private void manual(HttpServerResponse response, String name) {
@@ -97,10 +92,10 @@ public final class DocsPages {
         Responder.send(response, 200, file.type(), bytes);
     }
 
-    private void asset(Routes handlers, String name, CharSequence type, String resource) {
-        handlers.add("GET", ASSETS + name, (request, path, startNanos) -> {
+    private void asset(RequestRouter router, String name, CharSequence type) {
+        router.add("GET", ASSETS + name, (request, path, startNanos) -> {
             if (path.get(0).equals(version)) {
-                asset(request.response(), type, resource);
+                asset(request.response(), type, WEBJAR + version + "/" + name);
             } else {
                 Responder.send(request.response(), Problem.of(ProblemKind.NOT_FOUND, "this node has " + version));
             }
@@ -109,38 +104,12 @@ public final class DocsPages {
 
     /** Serves a cached asset. Assets can be megabytes, so a worker unpacks them. */
     private void asset(HttpServerResponse response, CharSequence type, String resource) {
-        vertx.executeBlocking(() -> files.computeIfAbsent(resource, DocsPages::read), false)
+        vertx.executeBlocking(() -> files.computeIfAbsent(resource, name -> Buffer.buffer(Resources.read(name))), false)
                 .onSuccess(file -> {
                     response.putHeader(HttpHeaders.CACHE_CONTROL, FOR_EVER);
                     response.putHeader("X-Content-Type-Options", "nosniff");
                     Responder.send(response, 200, type, file);
                 })
                 .onFailure(bug -> Responder.fail(response, bug));
-    }
-
-    private static String version() {
-        Properties properties = new Properties();
-        try (InputStream in = open(WEBJAR_VERSION)) {
-            properties.load(in);
-            return properties.getProperty("version");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Buffer read(String resource) {
-        try (InputStream in = open(resource)) {
-            return Buffer.buffer(in.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static InputStream open(String resource) throws IOException {
-        InputStream in = DocsPages.class.getClassLoader().getResourceAsStream(resource);
-        if (in == null) {
-            throw new IOException("the build has left out " + resource);
-        }
-        return in;
     }
 }

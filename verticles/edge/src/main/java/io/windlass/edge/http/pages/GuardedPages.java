@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.access.Callers;
 import io.windlass.edge.http.handler.HttpGate;
+import io.windlass.edge.http.handler.RequestRouter;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.request.Gate;
 import io.windlass.edge.request.Problem;
 import io.windlass.kernel.answer.Answer;
@@ -33,21 +33,21 @@ record GuardedPages(NodeStatus status, Callers callers) {
     private static final Problem NOT_OWNER =
             Gate.forbidden("only a key of tenant 0 with the scope operate runs the cluster");
 
-    void addTo(Routes handlers) {
+    void addTo(RequestRouter router) {
         HttpGate gate = new HttpGate(callers);
         TokenPage tokens = new TokenPage(callers);
-        handlers.add("POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
-        handlers.add("POST", "/v1/tokens/renew", new GuardedHandler(gate, Optional.empty(), tokens::renew));
-        handlers.add("GET", "/v1/whoami", new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
-        handlers.add(
+        router.add("POST", "/v1/tokens", new GuardedHandler(gate, Optional.empty(), tokens::issue));
+        router.add("POST", "/v1/tokens/renew", new GuardedHandler(gate, Optional.empty(), tokens::renew));
+        router.add("GET", "/v1/whoami", new GuardedHandler(gate, Optional.empty(), new WhoAmIPage(callers)::show));
+        router.add(
                 "GET",
                 "/v1/audit/digest",
                 new GuardedHandler(
                         gate,
                         Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) -> digest(request)));
-        operate(handlers, "handover", request -> status.handOver().map(Answer::done));
-        handlers.add(
+        operate(router, "handover", request -> status.handOver().map(Answer::done));
+        router.add(
                 "GET",
                 "/v1/cluster",
                 new GuardedHandler(
@@ -55,13 +55,13 @@ record GuardedPages(NodeStatus status, Callers callers) {
                         Optional.of(Permission.of(CLUSTER, Endpoint.Scope.READ)),
                         (request, caller) -> NodePages.json(
                                 request.response(), status.cluster().state())));
-        operate(handlers, "remove", request -> ClusterPages.remove(status.cluster(), request));
-        operate(handlers, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
-        operate(handlers, "format", request -> status.raiseFormat());
+        operate(router, "remove", request -> ClusterPages.remove(status.cluster(), request));
+        operate(router, "rebalance", request -> ClusterPages.rebalance(status.cluster(), request));
+        operate(router, "format", request -> status.raiseFormat());
     }
 
-    private void operate(Routes handlers, String verb, Function<HttpServerRequest, Future<Answer>> action) {
-        handlers.add(
+    private void operate(RequestRouter router, String verb, Function<HttpServerRequest, Future<Answer>> action) {
+        router.add(
                 "POST",
                 "/v1/cluster/" + verb,
                 new GuardedHandler(

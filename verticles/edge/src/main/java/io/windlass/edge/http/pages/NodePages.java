@@ -7,8 +7,8 @@ import io.vertx.core.http.HttpServerResponse;
 import io.windlass.edge.http.connection.Connections;
 import io.windlass.edge.http.handler.HttpHandler;
 import io.windlass.edge.http.handler.MediaTypes;
+import io.windlass.edge.http.handler.RequestRouter;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.http.handler.Routes;
 import io.windlass.edge.http.handler.SharedHttp;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
@@ -18,9 +18,10 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.feature.Feature;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The public pages of every node. Used on event loops. */
-public final class NodePages {
+public record NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<Feature<?>> features) {
     private static final Document LIVE = out -> out.text("status", "live");
 
     /** The console's content security policy: it loads only same-origin resources. */
@@ -32,40 +33,28 @@ public final class NodePages {
 
     private static final Problem NO_FILE = Problem.of(ProblemKind.NOT_FOUND, "the console has no such page: see /");
 
-    private final Vertx vertx;
-    private final NodeStatus status;
-    private final SharedHttp shared;
-    private final List<Feature<?>> features;
-
-    public NodePages(Vertx vertx, NodeStatus status, SharedHttp shared, List<Feature<?>> features) {
-        this.vertx = vertx;
-        this.status = status;
-        this.shared = shared;
-        this.features = features;
-    }
-
-    public void addTo(Routes handlers, Connections connections) {
+    public void addTo(RequestRouter router, Connections connections) {
         HttpHandler console = (request, values, startNanos) -> console(request, values);
-        handlers.add("GET", "/", console);
+        router.add("GET", "/", console);
         // The template functions graphLink and tableLink lead here, as in Prometheus.
-        handlers.add("GET", "/graph", console);
+        router.add("GET", "/graph", console);
         String path = "/console";
         for (int depth = 0; depth <= CONSOLE_DEPTH; depth++) {
-            handlers.add("GET", path, console);
-            handlers.add("GET", path + "/", console);
+            router.add("GET", path, console);
+            router.add("GET", path + "/", console);
             path += "/{segment" + depth + "}";
         }
-        handlers.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
-        add(handlers, "/health/live", response -> json(response, LIVE));
-        handlers.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
-        add(handlers, "/v1/info", response -> json(response, status.info()));
-        add(handlers, "/metrics", this::metrics);
-        new GuardedPages(status, shared.callers()).addTo(handlers);
-        handlers.add("GET", "/problems/{code}", new ProblemPages(features));
+        router.add("GET", "/v1/console/live", new LiveHandler(vertx, status, connections));
+        add(router, "/health/live", response -> json(response, LIVE));
+        router.add("GET", "/health/ready", (request, values, startNanos) -> ready(request));
+        add(router, "/v1/info", response -> json(response, status.info()));
+        add(router, "/metrics", this::metrics);
+        new GuardedPages(status, shared.callers()).addTo(router);
+        router.add("GET", "/problems/{code}", new ProblemPages(features));
     }
 
-    private static void add(Routes handlers, String path, Page page) {
-        handlers.add("GET", path, (request, values, startNanos) -> page.send(request.response()));
+    private static void add(RequestRouter router, String path, Consumer<HttpServerResponse> page) {
+        router.add("GET", path, (request, values, startNanos) -> page.accept(request.response()));
     }
 
     private void console(HttpServerRequest request, List<String> path) {
@@ -120,10 +109,5 @@ public final class NodePages {
 
     static void json(HttpServerResponse response, Document document) {
         Responder.send(response, 200, MediaTypes.JSON, JsonWriter.write(document));
-    }
-
-    /** A page without parameters. */
-    private interface Page {
-        void send(HttpServerResponse response);
     }
 }

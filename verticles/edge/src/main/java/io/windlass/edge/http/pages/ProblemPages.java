@@ -2,10 +2,7 @@ package io.windlass.edge.http.pages;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.windlass.edge.http.handler.HttpHandler;
-import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.handler.Responder;
-import io.windlass.edge.http.openapi.Trouble;
-import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.request.Problem;
 import io.windlass.edge.request.ProblemKind;
 import io.windlass.kernel.endpoint.Endpoint;
@@ -31,7 +28,7 @@ public final class ProblemPages implements HttpHandler {
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
         Optional<ProblemKind> kind = find(path.get(0));
         if (kind.isPresent()) {
-            Responder.send(request.response(), 200, MediaTypes.JSON, JsonWriter.write(kind.get()));
+            NodePages.json(request.response(), kind.get());
         } else {
             Responder.send(request.response(), Problem.of(ProblemKind.NOT_FOUND, "no problem has this code"));
         }
@@ -42,10 +39,8 @@ public final class ProblemPages implements HttpHandler {
     }
 
     /** The problems with which the endpoints of a feature can answer. */
-    static List<Trouble> troubles(Feature<?> feature) {
+    static List<ProblemKind> troubles(Feature<?> feature) {
         return Stream.concat(ProblemKind.ofTheEdge().stream(), kinds(feature).stream())
-                .map(kind -> new Trouble(kind.status(), kind.code(), kind.title()))
-                .distinct()
                 .toList();
     }
 

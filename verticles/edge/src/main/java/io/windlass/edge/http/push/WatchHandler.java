@@ -18,6 +18,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -40,8 +41,6 @@ public record WatchHandler<S>(
 
     /** The client has nothing to say but a new token. */
     private static final int RENEWAL_BYTES_MAX = 16 * 1_024;
-
-    private record Wanted<S>(Verb.Watching<S> watching, Request request) {}
 
     /** Creates the handler for a watch endpoint. */
     public static <S> WatchHandler<S> of(
@@ -74,31 +73,28 @@ public record WatchHandler<S>(
             return;
         }
         Verb.Watching<S> watching = ((Read.Good<Verb.Watching<S>>) read).value();
-        Wanted<S> watch = new Wanted<>(watching, parsed);
+        Consumer<PushConnection> feed = line -> new NewsFeed(line, rendering, unread.get())
+                .begin(onNews -> service.watch(feature, watching, parsed, onNews));
         // A connection can only become a WebSocket while its request has not ended.
         request.pause();
         service.call(feature, verb, parsed, reply -> {
             request.resume();
-            Responder.attempt(request.response(), () -> answer(request, watch, reply));
+            Responder.attempt(request.response(), () -> begin(request, reply, feed));
         });
     }
 
-    private void answer(HttpServerRequest request, Wanted<S> watch, Reply reply) {
-        if (reply.isAccepted()) {
-            begin(request, watch);
-        } else {
+    private void begin(HttpServerRequest request, Reply reply, Consumer<PushConnection> feed) {
+        if (!reply.isAccepted()) {
             Responder.send(request.response(), reply);
+            return;
         }
-    }
-
-    private void begin(HttpServerRequest request, Wanted<S> watch) {
         if (request.response().closed()) {
             // The client has already disconnected, so a close handler would never run.
             return;
         }
         if (request.canUpgradeToWebSocket()) {
             connections.upgrade(request, QUEUE_BYTES, socket -> {
-                begin(socket, watch);
+                feed.accept(socket);
                 socket.read(RENEWAL_BYTES_MAX, ignored -> {});
             });
         } else {
@@ -106,13 +102,8 @@ public record WatchHandler<S>(
             if (request.method().equals(HttpMethod.HEAD)) {
                 request.response().end();
             } else {
-                begin(events, watch);
+                feed.accept(events);
             }
         }
-    }
-
-    private void begin(PushConnection line, Wanted<S> watch) {
-        new NewsFeed(line, rendering, unread.get())
-                .begin(onNews -> service.watch(feature, watch.watching, watch.request, onNews));
     }
 }

@@ -13,20 +13,9 @@ import io.windlass.edge.request.ProblemKind;
 import java.util.List;
 
 /** Upgrades requests for {@code /v1/stream} to WebSockets (RFC 6455). */
-public final class StreamHandler implements HttpHandler {
-    private final PathTrie<HttpHandler> handlers;
-    private final HttpGate gate;
-    private final StreamLimits limits;
-    private final Connections connections;
-
-    /** Serves the handlers of {@code handlers} that belong to endpoints. */
-    public StreamHandler(
-            PathTrie<HttpHandler> handlers, Callers callers, StreamLimits limits, Connections connections) {
-        this.handlers = handlers;
-        this.gate = new HttpGate(callers);
-        this.limits = limits;
-        this.connections = connections;
-    }
+public record StreamHandler(
+        PathTrie<HttpHandler> handlers, Callers callers, StreamLimits limits, Connections connections)
+        implements HttpHandler {
 
     @Override
     public void open(HttpServerRequest request, List<String> path, long startNanos) {
@@ -37,7 +26,7 @@ public final class StreamHandler implements HttpHandler {
             Responder.send(request.response(), Problem.of(ProblemKind.UPGRADE_REQUIRED, "open a WebSocket here"));
             return;
         }
-        HttpGate.Entry entry = gate.identify(request);
+        HttpGate.Entry entry = new HttpGate(callers).identify(request);
         if (entry.refusal().isPresent()) {
             Responder.send(request.response(), entry.refusal().get());
             return;

@@ -2,12 +2,10 @@ package io.windlass.edge.http.socket;
 
 import io.vertx.core.Vertx;
 import io.windlass.edge.http.connection.TextSocket;
+import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.kernel.answer.Document;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -45,7 +43,7 @@ final class StreamSocket implements Subscriptions.Outlet {
     }
 
     private void message(byte[] bytes) {
-        if (!isUtf8(bytes)) {
+        if (!JsonReader.isUtf8(bytes)) {
             socket.close(TextSocket.CloseCode.NOT_UTF8, "a message must be UTF-8");
             return;
         }
@@ -124,15 +122,6 @@ final class StreamSocket implements Subscriptions.Outlet {
         if (slowTimer != NO_TIMER) {
             vertx.cancelTimer(slowTimer);
             slowTimer = NO_TIMER;
-        }
-    }
-
-    private static boolean isUtf8(byte[] bytes) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return true;
-        } catch (CharacterCodingException notUtf8) {
-            return false;
         }
     }
 }

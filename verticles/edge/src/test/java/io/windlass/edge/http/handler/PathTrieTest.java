@@ -18,7 +18,6 @@ class PathTrieTest {
         add("GET", "/");
         add("GET", "/v1/accounts/{id}");
         add("PUT", "/v1/accounts/{id}");
-        add("POST", "/v1/accounts/{id}:reset");
         add("POST", "/v1/accounts/{id}/freeze");
         add("POST", "/v1/transfers/batch");
         add("GET", "/v1/transfers/{id}");
@@ -32,12 +31,6 @@ class PathTrieTest {
     }
 
     @Test
-    void theLastVerbEndsTheId() {
-        assertFound("POST /v1/accounts/{id}:reset", "POST", "/v1/accounts/alice:reset", "alice");
-        assertFound("POST /v1/accounts/{id}:reset", "POST", "/v1/accounts/family:reset:reset", "family:reset");
-    }
-
-    @Test
     void anEncodedColonIsPartOfTheId() {
         assertFound("GET /v1/accounts/{id}", "GET", "/v1/accounts/alice%3Areset", "alice:reset");
         assertEquals(
@@ -46,7 +39,7 @@ class PathTrieTest {
     }
 
     @Test
-    void aVerbOfAnotherMethodIsAnId() {
+    void anIdMayHaveAColon() {
         assertFound("GET /v1/accounts/{id}", "GET", "/v1/accounts/alice:reset", "alice:reset");
     }
 

@@ -19,7 +19,7 @@ class ResultSchemaTest {
                         Member.of("state", Shapes.words(List.of("on", "off"))).orNull(),
                         Member.of("guest", new Result.One(guest)).orNull()),
                 "Room",
-                new Schemas(Tree.object()));
+                new Schemas(Schemas.object()));
 
         assertEquals(
                 "[\"string\",\"null\"]", schema.at("/properties/state/type").toString());
