@@ -178,7 +178,7 @@ public final class NodePartitions {
                 .map(verticle ->
                         new NodePartition(context, verticle, maker.machine().directory()))
                 .toList();
-        Future<String> deployed = Future.succeededFuture();
+        Future<Void> deployed = Future.succeededFuture();
         for (NodePartition partition : own) {
             all.put(partition.verticle().settings().number(), partition);
             deployed = deployed.compose(done -> partition.deploy());
@@ -305,13 +305,6 @@ public final class NodePartitions {
 
     private Stream<HostedPartition> replicas() {
         return all.values().stream().flatMap(partition -> partition.replica().stream());
-    }
-
-    /** The status of each replica in {@code group}. Any thread. */
-    List<ReplicaStatus> standings(PartitionGroup group) {
-        return standings().stream()
-                .filter(standing -> group.numbers().contains(standing.partition()))
-                .toList();
     }
 
     /** The node that leads the first partition of a group, as far as is known here. Any thread. */

@@ -3,6 +3,7 @@ package io.windlass.server.partitions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.server.replica.NodePartition;
+import io.windlass.server.replica.NodePartition.State;
 import java.util.List;
 
 /**
@@ -34,10 +35,11 @@ final class OpenGroup {
         if (isOpen) {
             return;
         }
-        boolean isOneServed = partitions.stream().anyMatch(NodePartition::isServed);
+        List<State> states = partitions.stream().map(NodePartition::state).toList();
+        boolean isOneServed = states.contains(State.SERVED);
         servedSinceNanos = isOneServed ? servedSinceNanos : System.nanoTime();
         boolean isLate = System.nanoTime() - servedSinceNanos > PATIENCE_NANOS;
-        if (partitions.stream().allMatch(one -> one.isServed() || one.hasFailed() || (isLate && one.isLeaderless()))) {
+        if (!states.contains(State.STARTING) && (isLate || !states.contains(State.LEADERLESS))) {
             isOpen = isOneServed;
             if (isOpen) {
                 open.run();

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.windlass.edge.node.hosting.Directory;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.placement.Assignment;
 import io.windlass.kernel.placement.ClusterView;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +27,33 @@ public final class NodePartition {
     private final int number;
     private volatile Optional<HostedPartition> replica = Optional.empty();
     private volatile ClusterView view = ClusterView.EMPTY;
+    private Optional<String> deployment = Optional.empty();
+    private boolean hasCaughtUp;
+
+    /** The newest deployment, start or end of a replica, which {@link #undeploy} waits for. */
     private Future<Void> changing = Future.succeededFuture();
-    private Future<String> deployed = Future.failedFuture("it has not been deployed");
-    private boolean isReady;
+
+    /** The partition as its group sees it; the first state that applies. */
+    public enum State {
+        /** Its replica here has caught up, or it has a leader and does not need this node. */
+        SERVED,
+        /** Its replica here has failed at least once. */
+        FAILED,
+        /** It is placed, and no node reports that it leads. */
+        LEADERLESS,
+        /** It waits for its replica here, or for its placement. */
+        STARTING
+    }
+
+    /** The part that the placement gives this node. */
+    private enum Role {
+        /** The partition has no placement. */
+        UNPLACED,
+        /** The node is assigned, and it votes or the partition is short of voters. */
+        VOTER,
+        /** The node is not assigned, or it still copies the replica of a voter. */
+        BYSTANDER
+    }
 
     /**
      * @param context the loop of the node's partitions
@@ -50,9 +75,12 @@ public final class NodePartition {
     }
 
     /** Deploys the partition without a replica. */
-    public Future<String> deploy() {
-        deployed = context.owner().deployVerticle(verticle);
-        return deployed;
+    public Future<Void> deploy() {
+        changing = context.owner()
+                .deployVerticle(verticle)
+                .andThen(id -> deployment = Optional.ofNullable(id.result()))
+                .mapEmpty();
+        return changing;
     }
 
     /** Passes the reported leader and replicas on to the routing. */
@@ -81,36 +109,55 @@ public final class NodePartition {
      */
     public Future<Void> start(HostedPartition own, Runnable onChange) {
         replica = Optional.of(own);
-        isReady = false;
+        hasCaughtUp = false;
         changing = own.deploy().compose(done -> view.isPlaced() ? Future.succeededFuture() : verticle.serve());
         home(own.watch().failedOnce()).onSuccess(done -> onChange.run());
         home(changing.compose(done -> own.ready()).compose(done -> verticle.serve()))
                 .onSuccess(done -> {
-                    isReady = true;
+                    hasCaughtUp = true;
                     onChange.run();
                 });
         return changing.compose(done -> home(own.watch().removed())).compose(done -> {
             LOG.info("partition {} has moved to other nodes, and is deleted here", number);
             replica = Optional.empty();
-            isReady = false;
+            hasCaughtUp = false;
             changing = home(own.end());
             return changing;
         });
     }
 
-    /** Whether requests are decided, and the partition does not wait for this node's replica. */
-    public boolean isServed() {
-        return isReady || (view.lead(number).isPresent() && view.isPlaced() && !isNeeded());
+    public State state() {
+        if (hasCaughtUp || (view.isPlaced() && view.lead(number).isPresent() && role() != Role.VOTER)) {
+            return State.SERVED;
+        }
+        if (hasFailed()) {
+            return State.FAILED;
+        }
+        return role() != Role.UNPLACED && view.leader(number).isEmpty() ? State.LEADERLESS : State.STARTING;
+    }
+
+    private Role role() {
+        List<String> voters = view.replicas(number);
+        return view.placement()
+                .of(number)
+                .map(Assignment::nodes)
+                .map(assigned -> assigned.contains(node) && (voters.contains(node) || voters.size() < assigned.size())
+                        ? Role.VOTER
+                        : Role.BYSTANDER)
+                .orElse(Role.UNPLACED);
+    }
+
+    /** Whether the partition is placed and founded, and neither the reports nor the replica here name a leader. */
+    private boolean hasLostLeader() {
+        return view.placement().of(number).filter(place -> !place.isFounding()).isPresent()
+                && !verticle.leadership().isHere()
+                && view.leader(number).isEmpty()
+                && standing().flatMap(ReplicaStatus::leader).isEmpty();
     }
 
     /** Whether its replica here has failed at least once. */
-    public boolean hasFailed() {
+    private boolean hasFailed() {
         return replica.filter(own -> own.watch().failedOnce().isComplete()).isPresent();
-    }
-
-    /** Whether the partition is placed, and no node says that it leads. */
-    public boolean isLeaderless() {
-        return view.placement().of(number).isPresent() && view.leader(number).isEmpty();
     }
 
     /**
@@ -119,29 +166,26 @@ public final class NodePartition {
      * cut off, or the cluster is down.
      */
     public static Optional<String> trouble(List<NodePartition> all) {
-        List<NodePartition> unled = all.stream().filter(NodePartition::isUnled).toList();
+        List<NodePartition> leaderless =
+                all.stream().filter(NodePartition::hasLostLeader).toList();
         return Stream.concat(all.stream().filter(NodePartition::hasFailed), all.stream())
                 .flatMap(partition -> partition.trouble().stream())
                 .findFirst()
-                .or(() -> unled.size() > all.size() / 2
-                        ? Optional.of(ReplicaStatus.atStart(unled.get(0).number).trouble())
+                .or(() -> leaderless.size() > all.size() / 2
+                        ? Optional.of(
+                                ReplicaStatus.atStart(leaderless.get(0).number).trouble())
                         : Optional.empty());
     }
 
     /** A replica that moves in is no trouble. */
     private Optional<String> trouble() {
-        boolean isPlaced = view.placement().of(number).isPresent();
         return standing()
-                .filter(own -> isPlaced ? !own.isRunning() && (verticle.isLocal() || isNeeded()) : own.isInTrouble())
+                .filter(own -> switch (role()) {
+                    case UNPLACED -> own.isInTrouble();
+                    case VOTER -> !own.isRunning();
+                    case BYSTANDER -> !own.isRunning() && verticle.isLocal();
+                })
                 .map(ReplicaStatus::trouble);
-    }
-
-    /** Whether the partition is placed and founded, and this node knows no leader in any way. */
-    private boolean isUnled() {
-        return view.placement().of(number).filter(place -> !place.isFounding()).isPresent()
-                && !verticle.leadership().isHere()
-                && view.leader(number).isEmpty()
-                && standing().flatMap(ReplicaStatus::leader).isEmpty();
     }
 
     private Optional<ReplicaStatus> standing() {
@@ -156,21 +200,8 @@ public final class NodePartition {
 
     /** Finishes what is in flight and closes the log. */
     public Future<Void> undeploy() {
-        return changing.transform(any -> deployed)
-                .transform(id -> id.succeeded() ? context.owner().undeploy(id.result()) : Future.succeededFuture());
-    }
-
-    /**
-     * Whether this node is wanted, and votes or fills a gap; false while it takes over a replica.
-     */
-    private boolean isNeeded() {
-        List<String> voters = view.replicas(number);
-        return view.placement()
-                .of(number)
-                .filter(place -> place.nodes().contains(node))
-                .filter(place ->
-                        voters.contains(node) || voters.size() < place.nodes().size())
-                .isPresent();
+        return changing.transform(
+                any -> deployment.map(context.owner()::undeploy).orElseGet(Future::succeededFuture));
     }
 
     private Future<Void> home(Future<Void> future) {
