@@ -34,7 +34,7 @@ final class PortServers {
         List<V> servers = Stream.generate(maker).limit(instances).toList();
         Iterator<V> next = servers.iterator();
         return vertx.deployVerticle(next::next, new DeploymentOptions().setInstances(servers.size()))
-                .map(this::remember)
+                .map(deployed::add)
                 .map(done -> port.applyAsInt(servers.get(0)))
                 .onSuccess(there -> LOG.info("{} on {}", protocol, address.withPort(there)))
                 .recover(problem -> cannotListen(address, problem));
@@ -56,10 +56,5 @@ final class PortServers {
             all = all.compose(done -> vertx.undeploy(id));
         }
         return all;
-    }
-
-    private Void remember(String id) {
-        deployed.add(id);
-        return null;
     }
 }

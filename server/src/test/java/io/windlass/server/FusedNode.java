@@ -27,7 +27,7 @@ public final class FusedNode implements AutoCloseable {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     final Fuse money = new Fuse(PartitionGroup.MONEY);
-    final Fuse live = new Fuse(PartitionGroup.LIVE);
+    final Fuse live = new Fuse(GroupKind.LIVE.groupName());
     public final Fuse metrics = new Fuse(GroupKind.METRICS.groupName());
     private final List<String> ends = new CopyOnWriteArrayList<>();
     private final Node node;

@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.server.cli.Subcommand;
 import io.windlass.server.cli.TargetOptions;
 import io.windlass.server.cli.TextTable;
+import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -43,7 +44,7 @@ public final class KeysVerbs extends Subcommand {
             cursor = page.getString("next_cursor");
         } while (cursor != null);
         JsonObject all = JsonObject.of("keys", keys);
-        print(all, table(StatusText.objects(all, "keys")));
+        print(all, table(ApiForms.objects(all, "keys")));
     }
 
     @Command(name = "create", description = "Creates a key on the log, and prints it once.")

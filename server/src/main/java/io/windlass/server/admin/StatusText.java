@@ -3,8 +3,8 @@ package io.windlass.server.admin;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.cli.TextTable;
+import io.windlass.server.nodeapi.ApiForms;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ final class StatusText {
         JsonObject node = status.getJsonObject("node");
         JsonObject cluster = status.getJsonObject("cluster", new JsonObject());
         String text = summary(status, node) + "\n\n" + partitions(node, cluster);
-        return objects(cluster, "nodes").size() > 1 ? text + "\n\n" + nodes(cluster) : text;
+        return ApiForms.objects(cluster, "nodes").size() > 1 ? text + "\n\n" + nodes(cluster) : text;
     }
 
     private static TextTable summary(JsonObject status, JsonObject node) {
@@ -33,10 +33,10 @@ final class StatusText {
             double free = node.getJsonObject("disk").getLong("free_bytes") / GIBIBYTE;
             table.add("disk", String.format(Locale.ROOT, "%.1f GiB free", free));
         }
-        for (JsonObject refused : objects(node, "refusing_writes")) {
+        for (JsonObject refused : ApiForms.objects(node, "refusing_writes")) {
             table.add("refusing", refused.getValue("system") + ": " + refused.getValue("detail"));
         }
-        for (JsonObject replica : objects(node, "partitions")) {
+        for (JsonObject replica : ApiForms.objects(node, "partitions")) {
             if (replica.containsKey("failure")) {
                 table.add("failed", "partition " + replica.getValue("partition") + ": " + replica.getValue("failure"));
             }
@@ -46,9 +46,9 @@ final class StatusText {
 
     private static TextTable partitions(JsonObject node, JsonObject cluster) {
         Map<Object, JsonObject> local = new HashMap<>();
-        objects(node, "partitions").forEach(one -> local.put(one.getValue("partition"), one));
+        ApiForms.objects(node, "partitions").forEach(one -> local.put(one.getValue("partition"), one));
         TextTable table = new TextTable("PARTITION", "GROUP", "LEADER", "REPLICAS", "ROLE", "POSITION");
-        for (JsonObject one : objects(cluster.containsKey("partitions") ? cluster : node, "partitions")) {
+        for (JsonObject one : ApiForms.objects(cluster.containsKey("partitions") ? cluster : node, "partitions")) {
             JsonObject here = local.getOrDefault(one.getValue("partition"), new JsonObject());
             table.add(
                     one.getValue("partition"),
@@ -63,7 +63,7 @@ final class StatusText {
 
     private static TextTable nodes(JsonObject cluster) {
         TextTable table = new TextTable("NODE", "STATE", "VERSION");
-        for (JsonObject one : objects(cluster, "nodes")) {
+        for (JsonObject one : ApiForms.objects(cluster, "nodes")) {
             table.add(one.getValue("name"), one.getBoolean("up") ? "up" : "down", one.getValue("version"));
         }
         return table;
@@ -73,11 +73,5 @@ final class StatusText {
     static String words(JsonObject parent, String list) {
         JsonArray items = parent.getJsonArray(list, new JsonArray());
         return items.isEmpty() ? "-" : items.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    static List<JsonObject> objects(JsonObject parent, String list) {
-        return parent.getJsonArray(list, new JsonArray()).stream()
-                .map(JsonObject.class::cast)
-                .toList();
     }
 }

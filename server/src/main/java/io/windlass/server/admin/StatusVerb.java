@@ -1,6 +1,5 @@
 package io.windlass.server.admin;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.cli.ExitCode;
 import io.windlass.server.cli.Subcommand;
@@ -27,18 +26,18 @@ public final class StatusVerb extends Subcommand {
     @Override
     protected void run() throws IOException {
         NodeApi node = target.connect(terminal());
-        NodeApi.Response info = get(node, "/v1/info");
+        NodeApi.Response info = node.fetch("/v1/info");
         if (info.status() != OK || !"windlass".equals(info.json().getValue("name"))) {
             throw new IOException(node.address() + " is no Windlass node: " + info.detail());
         }
-        NodeApi.Response ready = get(node, "/health/ready");
+        NodeApi.Response ready = node.fetch("/health/ready");
         JsonObject status = JsonObject.of("address", node.address().toString(), "ready", ready.status() == OK);
         if (ready.status() != OK) {
             status.put("detail", ready.detail());
         }
         status.put("node", info.json());
         // Older nodes lack this route, and a probe has no key for it.
-        NodeApi.Response cluster = get(node, "/v1/cluster");
+        NodeApi.Response cluster = node.fetch("/v1/cluster");
         if (cluster.status() == OK) {
             status.put("cluster", cluster.json());
         } else if (cluster.isDenied()) {
@@ -48,9 +47,5 @@ public final class StatusVerb extends Subcommand {
         if (ready.status() != OK) {
             throw new VerbFailure(ExitCode.UNSOUND, "the node is not ready: " + ready.detail());
         }
-    }
-
-    private static NodeApi.Response get(NodeApi node, String path) throws IOException {
-        return node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
     }
 }

@@ -1,10 +1,12 @@
 package io.windlass.server.config;
 
+import io.windlass.edge.external.kafka.KafkaSettings;
 import io.windlass.features.friends.LiveRules;
 import io.windlass.server.settings.Setting;
 import io.windlass.server.settings.Settings;
 import io.windlass.server.settings.SettingsException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * @param topic the Kafka topic for locations; empty for none
  * @param hasRedis whether user locations are also stored in Redis
  */
-public record FriendsConfig(LiveRules rules, int historyDays, String topic, boolean hasRedis) {
+public record FriendsConfig(LiveRules rules, int historyDays, Optional<KafkaSettings> topic, boolean hasRedis) {
     private static final int SECONDS_MAX = 24 * 60 * 60;
     private static final int MILLIS_MAX = 60_000;
     private static final int DAYS_MAX = 3_660;
@@ -24,10 +26,7 @@ public record FriendsConfig(LiveRules rules, int historyDays, String topic, bool
         int inactive = settings.number(Setting.FRIENDS_INACTIVE_SECONDS, 1, SECONDS_MAX);
         int pause = settings.number(Setting.FRIENDS_PUSH_MILLIS, 0, MILLIS_MAX);
         LiveRules rules = new LiveRules(TimeUnit.SECONDS.toNanos(inactive), TimeUnit.MILLISECONDS.toNanos(pause));
-        String topic = settings.text(Setting.FRIENDS_HISTORY_TOPIC);
-        if (!topic.isEmpty() && settings.text(Setting.KAFKA_SERVERS).isEmpty()) {
-            throw new SettingsException("friends.history.topic is a topic of Kafka: set kafka.servers as well");
-        }
+        Optional<KafkaSettings> topic = EnginesConfig.topic(settings, Setting.FRIENDS_HISTORY_TOPIC);
         int days = settings.number(Setting.FRIENDS_HISTORY_DAYS, 0, DAYS_MAX);
         return new FriendsConfig(rules, days, topic, hasRedis(settings));
     }

@@ -40,11 +40,7 @@ final class NotifierConfig {
             return settings.text(Setting.HTTP_URL);
         }
         String scheme = settings.text(Setting.HTTP_TLS_CERTIFICATE).isEmpty() ? "http" : "https";
-        return scheme
-                + "://"
-                + (host.contains(":") ? "[" + host + "]" : host)
-                + ":"
-                + http.address().port();
+        return scheme + "://" + http.address().withPort(http.address().port());
     }
 
     private static MailCall.Relay relay(Settings settings) {

@@ -14,9 +14,6 @@ public record PartitionGroup(GroupKind kind, int partitions) {
     /** The name of the group that every node has. */
     public static final String MONEY = GroupKind.MONEY.groupName();
 
-    /** The name of the group for frequently changing data. */
-    public static final String LIVE = GroupKind.LIVE.groupName();
-
     private static final String DURABILITY = "quorum-fsync";
 
     /** The name by which features refer to the group. */

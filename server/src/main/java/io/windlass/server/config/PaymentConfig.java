@@ -58,14 +58,9 @@ public record PaymentConfig(
     }
 
     private static Optional<LocalTime> nightly(Settings settings) {
-        String time = settings.text(Setting.RECONCILIATION_TIME);
-        if (time.isEmpty()) {
-            return Optional.empty();
-        }
-        if (!time.matches("([01][0-9]|2[0-3]):[0-5][0-9]")) {
-            throw new SettingsException("reconciliation.time is " + time + ", it has to be a UTC time such as 02:30");
-        }
-        return Optional.of(LocalTime.parse(time));
+        String time = settings.matching(
+                Setting.RECONCILIATION_TIME, "|([01][0-9]|2[0-3]):[0-5][0-9]", "a UTC time such as 02:30");
+        return time.isEmpty() ? Optional.empty() : Optional.of(LocalTime.parse(time));
     }
 
     private static Stripe stripe(Settings settings) {

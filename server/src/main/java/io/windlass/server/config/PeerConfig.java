@@ -47,19 +47,16 @@ public record PeerConfig(
     private static final int RATE_MIN = 1 << 16;
 
     private static final int PORT_MAX = 65_535;
-    private static final Pattern NAME = Pattern.compile(PeerSettings.NAME);
+    private static final String NAME_FORM = "letters, digits, '.', '_' and '-'";
     private static final Pattern HOST = Pattern.compile("\\[[0-9a-fA-F:.]+]|[^:\\[\\]]+");
-    private static final Pattern NODE = Pattern.compile("(" + NAME + ")=(" + HOST + "):([0-9]{1,5})");
+    private static final Pattern NODE = Pattern.compile("(" + PeerSettings.NAME + ")=(" + HOST + "):([0-9]{1,5})");
 
     static PeerConfig of(Settings settings) {
         return of(settings, List.of());
     }
 
     static PeerConfig of(Settings settings, List<Integer> switchedOff) {
-        String node = settings.text(Setting.NODE_ID);
-        if (!NAME.matcher(node).matches()) {
-            throw new SettingsException("node.id is " + node + ", it has to be letters, digits, '.', '_' and '-'");
-        }
+        String node = settings.matching(Setting.NODE_ID, PeerSettings.NAME, NAME_FORM);
         Map<String, Address> nodes = new LinkedHashMap<>();
         for (String line : settings.list(Setting.PEERS_NODES)) {
             add(line, nodes);
@@ -87,10 +84,7 @@ public record PeerConfig(
             throw new SettingsException(
                     "peers.nodes has more than " + REPLICAS_MAX + " nodes: set peers.replicas, for example to 3");
         }
-        String zone = settings.text(Setting.NODE_ZONE);
-        if (!zone.isEmpty() && !NAME.matcher(zone).matches()) {
-            throw new SettingsException("node.zone is " + zone + ", it has to be letters, digits, '.', '_' and '-'");
-        }
+        String zone = settings.matching(Setting.NODE_ZONE, "|" + PeerSettings.NAME, NAME_FORM);
         return new PlacementSettings(
                 node,
                 zone,

@@ -2,14 +2,10 @@ package io.windlass.server.console;
 
 import io.vertx.core.buffer.Buffer;
 import io.windlass.edge.http.pages.Asset;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.windlass.edge.http.pages.Resources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,11 +40,8 @@ public final class Console {
 
     private record WebJarFile(String group, String artifact, String file) {
         /** The directory in a WebJar is named by its version. */
-        String resource() throws IOException {
-            String pom = "/META-INF/maven/" + group + "/" + artifact + "/pom.properties";
-            Properties properties = new Properties();
-            properties.load(new ByteArrayInputStream(read(pom).orElseThrow()));
-            String version = properties.getProperty("version");
+        String resource() {
+            String version = Resources.version(group, artifact);
             return String.join("/", "/META-INF/resources/webjars", artifact, version, file);
         }
     }
@@ -66,18 +59,9 @@ public final class Console {
         if (!file.matches() || !TYPES.containsKey(file.group(1))) {
             return Optional.empty();
         }
-        try {
-            String own = name.equals("sample.json") ? "/sample/sample.json" : "/console/" + name;
-            return read(LIBRARIES.containsKey(name) ? LIBRARIES.get(name).resource() : own)
-                    .map(bytes -> new Asset(TYPES.get(file.group(1)), Buffer.buffer(bytes)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
-    private static Optional<byte[]> read(String resource) throws IOException {
-        try (InputStream stream = Console.class.getResourceAsStream(resource)) {
-            return stream == null ? Optional.empty() : Optional.of(stream.readAllBytes());
-        }
+        String own = name.equals("sample.json") ? "/sample/sample.json" : "/console/" + name;
+        return Resources.find(LIBRARIES.containsKey(name) ? LIBRARIES.get(name).resource() : own)
+                .map(bytes -> new Asset(TYPES.get(file.group(1)), Buffer.buffer(bytes)));
     }
 }

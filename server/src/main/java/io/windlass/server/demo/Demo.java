@@ -1,6 +1,5 @@
 package io.windlass.server.demo;
 
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.cli.Subcommand;
@@ -134,7 +133,7 @@ public final class Demo extends Subcommand {
     }
 
     private static JsonObject get(NodeApi node, String path) throws IOException {
-        NodeApi.Response response = node.exchange("GET", path, NodeApi.JSON, Buffer.buffer());
+        NodeApi.Response response = node.fetch(path);
         if (response.status() != 200) {
             throw new IOException(node.address() + path + ": " + response.detail());
         }

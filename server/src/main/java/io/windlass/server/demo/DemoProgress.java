@@ -1,11 +1,12 @@
 package io.windlass.server.demo;
 
+import io.vertx.core.Vertx;
 import io.windlass.server.progress.ProgressBar;
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** Shows progress: a bar on a terminal, otherwise an occasional line. */
-final class DemoProgress {
+final class DemoProgress implements AutoCloseable {
     private static final long BAR_MILLIS = 200;
     private static final long LINE_MILLIS = 5_000;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -16,27 +17,26 @@ final class DemoProgress {
     private final PrintStream out;
     private final boolean terminal;
     private final long startNanos = System.nanoTime();
+    private final Vertx vertx;
+    private final long timer;
 
     /**
      * Starts the clock.
      *
      * @param terminal whether {@code out} is a terminal
      */
-    DemoProgress(String name, long total, VerdictCounts tally, PrintStream out, boolean terminal) {
+    DemoProgress(Vertx vertx, String name, long total, VerdictCounts tally, PrintStream out, boolean terminal) {
         this.name = name;
         this.total = total;
         this.tally = tally;
         this.out = out;
         this.terminal = terminal;
-    }
-
-    /** The interval at which to {@link #show}, in milliseconds. */
-    long periodMillis() {
-        return terminal ? BAR_MILLIS : LINE_MILLIS;
+        this.vertx = vertx;
+        this.timer = vertx.setPeriodic(terminal ? BAR_MILLIS : LINE_MILLIS, tick -> show());
     }
 
     /** Shows the current progress. */
-    void show() {
+    private void show() {
         out.print(
                 terminal
                         ? "\r" + ProgressBar.draw(name, tally.all(), total) + text() + "\u001B[K"
@@ -45,7 +45,9 @@ final class DemoProgress {
     }
 
     /** Shows the final state. */
-    void end() {
+    @Override
+    public void close() {
+        vertx.cancelTimer(timer);
         show();
         if (terminal) {
             out.println();

@@ -7,11 +7,11 @@ import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.payments.PaymentFile;
 import io.windlass.server.imports.payments.PaymentFormat;
 import io.windlass.server.imports.payments.PaymentLine;
+import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.progress.FirstLines;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -22,12 +22,11 @@ import java.util.function.Supplier;
  * Opens the accounts of a file, then posts its lines, many at the same time.
  *
  * <pre>
- *   this thread: reads lines --window--> event loop: lanes --> delivery --> node
+ *   this thread: reads lines --window--> event loop: ordering --> delivery --> node
  * </pre>
  */
 final class DemoRun {
     private static final int WINDOW = 1_024;
-    private static final int NAMED_LINES = 20;
 
     /** The verdict on a transfer that waited for an earlier one that got no answer. */
     private static final Verdict NOT_SENT = new Verdict(Verdict.Kind.UNDELIVERED, "not-sent");
@@ -39,7 +38,7 @@ final class DemoRun {
     private final boolean terminal;
     private final Semaphore window = new Semaphore(WINDOW);
     private volatile boolean stopped;
-    private int namedLines;
+    private final FirstLines errors;
 
     /**
      * Prepares a run against a node.
@@ -52,6 +51,7 @@ final class DemoRun {
         this.loop = vertx.getOrCreateContext();
         this.delivery = new RequestSender(vertx, node);
         this.err = err;
+        this.errors = new FirstLines(err, "further errors are only counted");
         this.terminal = terminal;
     }
 
@@ -68,19 +68,17 @@ final class DemoRun {
         FileAccounts accounts = FileAccounts.of(file, format, externals);
         VerdictCounts opened = new VerdictCounts();
         int count = accounts.currencies().size();
-        DemoProgress opening = new DemoProgress("accounts", count, opened, err, terminal);
-        try (Watch watch = new Watch(opening)) {
-            watch.begin();
+        DemoProgress opening = new DemoProgress(vertx, "accounts", count, opened, err, terminal);
+        try (opening) {
             for (String account : accounts.currencies().keySet()) {
                 open(accounts, account, opened);
             }
             drain();
         }
         VerdictCounts posted = new VerdictCounts();
-        DemoProgress posting = new DemoProgress("lines", accounts.lines(), posted, err, terminal);
-        try (Watch watch = new Watch(posting);
+        DemoProgress posting = new DemoProgress(vertx, "lines", accounts.lines(), posted, err, terminal);
+        try (posting;
                 PaymentFile payments = new PaymentFile(file, format)) {
-            watch.begin();
             Poster poster = new Poster(accounts, posted);
             Optional<PaymentLine> line = payments.next();
             while (line.isPresent() && !stopped) {
@@ -96,7 +94,7 @@ final class DemoRun {
         if (stopped) {
             return;
         }
-        String path = "/v1/accounts/" + encode(account);
+        String path = ApiForms.accountPath(account);
         window.acquire();
         loop.runOnContext(now -> delivery.send(new RequestSender.Parcel(
                 HttpMethod.PUT,
@@ -122,33 +120,24 @@ final class DemoRun {
         window.release();
     }
 
-    private synchronized void name(String trouble) {
-        namedLines++;
-        if (namedLines <= NAMED_LINES) {
-            err.println((terminal ? "\r\u001B[K" : "") + trouble);
-        } else if (namedLines == NAMED_LINES + 1) {
-            err.println("further errors are only counted");
-        }
-    }
-
-    private static String encode(String account) {
-        return URLEncoder.encode(account, StandardCharsets.UTF_8).replace("+", "%20");
+    private void name(String trouble) {
+        errors.add((terminal ? "\r\u001B[K" : "") + trouble);
     }
 
     /** Posts transfers, keeping their order where it matters. */
     private final class Poster {
         private final VerdictCounts tally;
-        private final TransferOrdering lanes;
+        private final TransferOrdering ordering;
 
         Poster(FileAccounts accounts, VerdictCounts tally) {
             this.tally = tally;
-            this.lanes = new TransferOrdering(accounts, this::send);
+            this.ordering = new TransferOrdering(accounts, this::send);
         }
 
         void take(PaymentLine line) throws InterruptedException {
             window.acquire();
             if (line instanceof PaymentLine.Transfer transfer) {
-                loop.runOnContext(now -> lanes.add(transfer));
+                loop.runOnContext(now -> ordering.add(transfer));
             } else {
                 String reason = ((PaymentLine.Unreadable) line).reason();
                 tally.add(new Verdict(Verdict.Kind.MALFORMED, "unreadable-line"));
@@ -177,27 +166,7 @@ final class DemoRun {
         private void finished(TransferOrdering.Ticket ticket, Verdict verdict) {
             PaymentLine.Transfer payment = ticket.transfer();
             ended("line " + payment.number(), payment::words, verdict, tally);
-            lanes.finished(ticket);
-        }
-    }
-
-    /** Shows progress from time to time, and at the end. */
-    private final class Watch implements AutoCloseable {
-        private final DemoProgress progress;
-        private long timer;
-
-        Watch(DemoProgress progress) {
-            this.progress = progress;
-        }
-
-        void begin() {
-            timer = vertx.setPeriodic(progress.periodMillis(), tick -> progress.show());
-        }
-
-        @Override
-        public void close() {
-            vertx.cancelTimer(timer);
-            progress.end();
+            ordering.finished(ticket);
         }
     }
 }

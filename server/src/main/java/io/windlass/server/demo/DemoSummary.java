@@ -1,17 +1,12 @@
 package io.windlass.server.demo;
 
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.windlass.server.nodeapi.ApiForms;
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** The summary at the end, on standard output. */
-final class DemoSummary {
-    private final PrintStream out;
-
-    DemoSummary(PrintStream out) {
-        this.out = out;
-    }
+record DemoSummary(PrintStream out) {
 
     /** Prints the result of a run. */
     void print(DemoRun.Result result) {
@@ -47,8 +42,8 @@ final class DemoSummary {
     void print(JsonObject trialBalance) {
         boolean balanced = trialBalance.getBoolean("balanced");
         out.printf("%-26s%s%n", "trial balance", balanced ? "balanced" : "NOT BALANCED");
-        for (JsonObject partition : objects(trialBalance.getJsonArray("partitions"))) {
-            for (JsonObject sums : objects(partition.getJsonArray("currencies"))) {
+        for (JsonObject partition : ApiForms.objects(trialBalance, "partitions")) {
+            for (JsonObject sums : ApiForms.objects(partition, "currencies")) {
                 out.printf(
                         "  %-24s%s: sum %s, %d accounts, customers %s%n",
                         "at " + partition.getString("position"),
@@ -62,9 +57,5 @@ final class DemoSummary {
 
     private void line(String name, long count) {
         out.printf(Locale.ROOT, "%-26s%d%n", name, count);
-    }
-
-    private static Iterable<JsonObject> objects(JsonArray array) {
-        return array.stream().map(JsonObject.class::cast).toList();
     }
 }

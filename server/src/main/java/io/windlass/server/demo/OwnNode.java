@@ -1,5 +1,6 @@
 package io.windlass.server.demo;
 
+import io.windlass.edge.disk.Directories;
 import io.windlass.server.process.ServerProcess;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -7,19 +8,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** A node on a free port, with a data directory that is thrown away at the end. */
-final class OwnNode implements AutoCloseable {
-    private final Path directory;
-    private final ServerProcess process;
-
-    private OwnNode(Path directory, ServerProcess process) {
-        this.directory = directory;
-        this.process = process;
-    }
+record OwnNode(Path directory, ServerProcess process) implements AutoCloseable {
 
     /** Starts a node with the options and classes of this JVM, and waits until it is ready. */
     static OwnNode start() throws IOException {
@@ -49,10 +41,6 @@ final class OwnNode implements AutoCloseable {
     @Override
     public void close() throws IOException {
         process.close();
-        try (Stream<Path> paths = Files.walk(directory)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+        Directories.delete(directory);
     }
 }

@@ -3,11 +3,11 @@ package io.windlass.server.imports;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.server.imports.rows.UnclearFileException;
+import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -155,7 +155,7 @@ final class BookImport {
 
     private List<JsonObject> list(String path, String member) throws IOException {
         JsonObject page = node.get(path).orElseThrow(() -> new IOException("the target has no " + path));
-        return page.getJsonArray(member).stream().map(JsonObject.class::cast).toList();
+        return ApiForms.objects(page, member);
     }
 
     /**
@@ -164,8 +164,7 @@ final class BookImport {
      */
     private String account(String name, String currency) throws IOException {
         if (!currencies.containsKey(name)) {
-            String path = "/v1/accounts/"
-                    + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+            String path = ApiForms.accountPath(name);
             JsonObject opening = JsonObject.of("currency", currency, "kind", "external");
             if (name.contains(":")) {
                 opening.put("affinity", true);

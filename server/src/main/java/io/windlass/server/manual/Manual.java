@@ -1,13 +1,10 @@
 package io.windlass.server.manual;
 
 import io.vertx.core.buffer.Buffer;
-import io.windlass.base.check.Invariant;
 import io.windlass.edge.http.handler.MediaTypes;
 import io.windlass.edge.http.pages.Asset;
+import io.windlass.edge.http.pages.Resources;
 import io.windlass.edge.json.JsonWriter;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,11 +84,6 @@ public final class Manual {
     }
 
     private static Buffer read(String file) {
-        try (InputStream stream = Manual.class.getResourceAsStream(resource(file))) {
-            Invariant.hold(stream != null, "the build has left out the page " + file);
-            return Buffer.buffer(stream.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Buffer.buffer(Resources.read(resource(file)));
     }
 }

@@ -143,7 +143,7 @@ public final class NodeApi {
 
     /** Reads a document; empty if there is none. */
     public Optional<JsonObject> get(String path) throws IOException {
-        Response response = exchange("GET", path, JSON, Buffer.buffer());
+        Response response = fetch(path);
         return response.status == NOT_FOUND ? Optional.empty() : Optional.of(success(path, response));
     }
 
@@ -163,5 +163,10 @@ public final class NodeApi {
             throw new IOException(node.resolve(path).getPath() + ": " + response.detail());
         }
         return body;
+    }
+
+    /** Sends a GET, and returns the response whatever its status. */
+    public Response fetch(String path) throws IOException {
+        return exchange("GET", path, JSON, Buffer.buffer());
     }
 }

@@ -1,8 +1,6 @@
 package io.windlass.server.process;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.windlass.edge.http.pages.Resources;
 import java.util.Properties;
 
 /**
@@ -16,12 +14,7 @@ public record BuildInfo(String version, String commit) {
     public static final BuildInfo OWN = read();
 
     private static BuildInfo read() {
-        Properties properties = new Properties();
-        try (InputStream in = BuildInfo.class.getResourceAsStream("/windlass-build.properties")) {
-            properties.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Properties properties = Resources.properties("/windlass-build.properties");
         String commit = properties.getProperty("commit");
         return new BuildInfo(
                 properties.getProperty("version"), commit.matches("[0-9a-f]+(-dirty)?") ? commit : "unknown");

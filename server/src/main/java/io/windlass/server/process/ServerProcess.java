@@ -10,19 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A server in a child process, which is stopped on close or when this JVM exits. */
-public final class ServerProcess implements AutoCloseable {
+public record ServerProcess(Process process, URI address) implements AutoCloseable {
     private static final int STOP_SECONDS = 30;
     private static final String READY = "ready ";
-
-    /** Signals go through the handle, because {@code Process.destroy} also closes the output. */
-    private final Process process;
-
-    private final URI address;
-
-    private ServerProcess(Process process, URI address) {
-        this.process = process;
-        this.address = address;
-    }
 
     /** The path of this JVM's {@code java} program. */
     public static String java() {
@@ -50,11 +40,6 @@ public final class ServerProcess implements AutoCloseable {
         draining.setDaemon(true);
         draining.start();
         return Optional.of(new ServerProcess(process, URI.create(line.substring(READY.length()))));
-    }
-
-    /** The server's HTTP address. */
-    public URI address() {
-        return address;
     }
 
     /** The server's process id. */

@@ -103,7 +103,7 @@ final class PartitionReplay implements Callable<PartitionReplay> {
                     "now",
                     one.now().toString()));
         }
-        return options.diff() ? figures().put("differences", differences) : figures();
+        return options.diff ? figures().put("differences", differences) : figures();
     }
 
     private JsonObject figures() {
@@ -118,7 +118,7 @@ final class PartitionReplay implements Callable<PartitionReplay> {
                 .put("snapshots", compared)
                 .put("snapshots_different", wrong);
         Redecision redecision = replay.redecision();
-        return options.diff()
+        return options.diff
                 ? figures.put("commands", redecision.commands()).put("different", redecision.differences())
                 : figures;
     }

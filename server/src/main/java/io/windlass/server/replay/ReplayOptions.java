@@ -11,35 +11,19 @@ final class ReplayOptions {
     private static final Instant NEVER = Instant.ofEpochSecond(Long.MAX_VALUE / 1_000_000_000);
 
     @Option(names = "--verify", description = "only checks the checksums of the full log files, and names any damage")
-    private boolean verify;
+    boolean verify;
 
     @Option(names = "--diff", description = "decides each logged command again, and lists other outcomes")
-    private boolean diff;
+    boolean diff;
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
             description = "writes all balances of a moment, such as 2026-11-22T09:00:00Z, as CSV")
-    private Optional<OffsetDateTime> to = Optional.empty();
+    Optional<OffsetDateTime> to = Optional.empty();
 
     @Option(names = "--tenant", paramLabel = "N", description = "the tenant of --to (0)")
-    private int tenant;
-
-    boolean verify() {
-        return verify;
-    }
-
-    boolean diff() {
-        return diff;
-    }
-
-    Optional<Instant> to() {
-        return to.map(OffsetDateTime::toInstant);
-    }
-
-    int tenant() {
-        return tenant;
-    }
+    int tenant;
 
     boolean hasOneMode() {
         return Stream.of(diff, verify, to.isPresent()).filter(isSet -> isSet).count() <= 1;
@@ -47,7 +31,9 @@ final class ReplayOptions {
 
     /** The time after which events are not applied, in nanoseconds since 1970. */
     long untilNanos() {
-        Instant end = to().filter(time -> time.isBefore(NEVER)).orElse(NEVER);
+        Instant end = to.map(OffsetDateTime::toInstant)
+                .filter(time -> time.isBefore(NEVER))
+                .orElse(NEVER);
         return Math.max(0, end.getEpochSecond()) * 1_000_000_000 + end.getNano();
     }
 }

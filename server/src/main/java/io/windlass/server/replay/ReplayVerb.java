@@ -49,7 +49,7 @@ public final class ReplayVerb extends Subcommand {
         if (!options.hasOneMode()) {
             throw usage("usage: only one of --verify, --diff and --to");
         }
-        if (isJson() && options.to().isPresent()) {
+        if (isJson() && options.to.isPresent()) {
             throw usage("--to writes CSV: leave out --json");
         }
         Path directory = data.directory(terminal());
@@ -63,12 +63,12 @@ public final class ReplayVerb extends Subcommand {
             throw new IOException(
                     "the logs lack writes that the journal has, as after a power failure: start the node once");
         }
-        if (options.verify()) {
+        if (options.verify) {
             verify(partitions.keySet());
             return;
         }
         List<Feature<?>> money = partitions.get(partitions.firstKey());
-        if (options.to().isPresent()) {
+        if (options.to.isPresent()) {
             partitions.values().removeIf(features -> !features.equals(money));
         }
         List<PartitionReplay> replays = new ArrayList<>();
@@ -77,15 +77,15 @@ public final class ReplayVerb extends Subcommand {
         }
         for (PartitionReplay replay : Together.run(replays)) {
             isDifferent |= replay.isDifferent();
-            if (options.to().isPresent()) {
+            if (options.to.isPresent()) {
                 terminal().err().println(replay.report());
             } else {
                 print(replay.json(), replay.report());
             }
         }
-        if (options.to().isPresent()) {
+        if (options.to.isPresent()) {
             List<LogReplay> rows = replays.stream().map(PartitionReplay::rows).toList();
-            PastBalances.write(money, rows, options.tenant(), terminal().out());
+            PastBalances.write(money, rows, options.tenant, terminal().out());
         }
         if (isDifferent) {
             throw new VerbFailure(ExitCode.UNSOUND, "what is replayed differs, see above");
@@ -104,8 +104,8 @@ public final class ReplayVerb extends Subcommand {
 
     private PartitionReplay replay(LogSettings log, List<Feature<?>> features) throws IOException {
         SortedMap<Long, Long> digests = SnapshotDigests.of(disk, log);
-        long skipped = options.to().isPresent() ? options.untilNanos() : 0;
-        LogReplay replay = new LogReplay(disk, log, features, options.diff(), skipped);
+        long skipped = options.to.isPresent() ? options.untilNanos() : 0;
+        LogReplay replay = new LogReplay(disk, log, features, options.diff, skipped);
         entries += replay.end();
         return new PartitionReplay(replay, digests, options, this::show);
     }

@@ -38,25 +38,33 @@ public final class Settings {
 
     /** A value as a whole number between two bounds, both included. */
     public int number(Setting setting, int min, int max) {
-        String text = values.get(setting);
+        String wanted = "a whole number from " + min + " to " + max;
         try {
-            int number = Integer.parseInt(text);
-            if (number >= min && number <= max) {
-                return number;
+            int number = Integer.parseInt(text(setting));
+            if (number < min || number > max) {
+                throw wrong(setting, wanted);
             }
+            return number;
         } catch (NumberFormatException e) {
-            throw wrongNumber(setting, min, max);
+            throw wrong(setting, wanted);
         }
-        throw wrongNumber(setting, min, max);
+    }
+
+    /**
+     * The value, which has to match a regular expression.
+     *
+     * @param wanted the expression in words, for the error
+     */
+    public String matching(Setting setting, String form, String wanted) {
+        if (!text(setting).matches(form)) {
+            throw wrong(setting, wanted);
+        }
+        return text(setting);
     }
 
     /** Parses a value as a non-negative integer. */
     public long count(Setting setting) {
-        String text = values.get(setting);
-        if (!text.matches("[0-9]{1,18}")) {
-            throw new SettingsException(setting.key() + " is " + text + ", it has to be a whole number from 0 on");
-        }
-        return Long.parseLong(text);
+        return Long.parseLong(matching(setting, "[0-9]{1,18}", "a whole number from 0 on"));
     }
 
     /** The values that are not the defaults, in one line; secrets are not shown. */
@@ -72,13 +80,7 @@ public final class Settings {
         return line.toString();
     }
 
-    private SettingsException wrongNumber(Setting setting, int min, int max) {
-        return new SettingsException(setting.key()
-                + " is "
-                + values.get(setting)
-                + ", it has to be a whole number from "
-                + min
-                + " to "
-                + max);
+    private SettingsException wrong(Setting setting, String wanted) {
+        return new SettingsException(setting.key() + " is " + text(setting) + ", it has to be " + wanted);
     }
 }

@@ -60,10 +60,8 @@ public final class LiveLocations {
         this.trails = days == 0
                 ? Optional.empty()
                 : Optional.of(histories.open(root.resolve(TrailStore.DIRECTORY), days, room));
-        this.topic = config.kafka()
-                .filter(kafka -> isOn && !config.friends().topic().isEmpty())
-                .map(kafka -> kafka.withTopic(config.friends().topic()))
-                .map(settings -> new KafkaTrails(vertx, settings, files()));
+        this.topic =
+                config.friends().topic().filter(any -> isOn).map(settings -> new KafkaTrails(vertx, settings, files()));
     }
 
     private Trails files() {

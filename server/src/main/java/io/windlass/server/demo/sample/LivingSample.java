@@ -3,10 +3,11 @@ package io.windlass.server.demo.sample;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.windlass.edge.http.pages.Resources;
+import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
 import io.windlass.server.progress.ProgressBar;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,13 +41,8 @@ public final class LivingSample {
 
     /** Asks the node for its systems. */
     public LivingSample(NodeApi node, ProgressBar bar) throws IOException {
-        JsonObject content;
-        try (InputStream in = LivingSample.class.getResourceAsStream("/sample/sample.json")) {
-            content = new JsonObject(Buffer.buffer(in.readAllBytes()));
-        }
-        this.systems = content.getJsonArray("systems").stream()
-                .map(JsonObject.class::cast)
-                .toList();
+        JsonObject content = new JsonObject(Buffer.buffer(Resources.read("/sample/sample.json")));
+        this.systems = ApiForms.objects(content, "systems");
         JsonArray all =
                 new JsonArray(systems.stream().map(one -> one.getValue("name")).toList());
         this.served = node.send("GET", "/v1/info", Buffer.buffer()).getJsonArray("systems", all);

@@ -9,7 +9,4 @@ import java.util.Optional;
  * @param encoding the character encoding
  * @param decimal the decimal mark of its amounts: a point or a comma
  */
-public record Hints(Optional<Charset> encoding, Optional<Character> decimal) {
-    /** No hints: everything is detected from the file. */
-    public static final Hints NONE = new Hints(Optional.empty(), Optional.empty());
-}
+public record Hints(Optional<Charset> encoding, Optional<Character> decimal) {}

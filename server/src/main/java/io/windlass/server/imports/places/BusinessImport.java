@@ -2,9 +2,12 @@ package io.windlass.server.imports.places;
 
 import io.vertx.core.json.JsonObject;
 import io.windlass.base.csv.CsvFile;
+import io.windlass.server.nodeapi.ApiForms;
 import io.windlass.server.nodeapi.NodeApi;
+import io.windlass.server.progress.FirstLines;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,13 +19,13 @@ import java.util.regex.Pattern;
 /** Adds the businesses of a file to a node. */
 public final class BusinessImport {
     private static final int BATCH = 1_000;
+    private static final int OK = 200;
 
     /** A quarter of what a request may have. */
     private static final int BATCH_BYTES = 1 << 20;
 
     private static final Pattern COORDINATES =
             Pattern.compile("(?i)\"(lat[a-z]*|y|breite[a-z]*|geometry|coordinates|features)\"");
-    private static final int TROUBLES_MAX = 20;
 
     private final PrintStream err;
     private final List<Item> waiting = new ArrayList<>();
@@ -30,13 +33,15 @@ public final class BusinessImport {
     private int waitingBytes;
     private long taken;
     private long replaced;
-    private long refused;
+    private final FirstLines refusals;
     private long skipped;
-    private long notes;
+    private final FirstLines notes;
 
     /** Refusals are named on {@code err}. */
     public BusinessImport(PrintStream err) {
         this.err = err;
+        this.refusals = new FirstLines(err, "further errors are only counted");
+        this.notes = new FirstLines(err, "further notes are left out");
     }
 
     /** Whether JSON text names coordinates. */
@@ -71,9 +76,10 @@ public final class BusinessImport {
     /** Imports a file and prints the counts; true if no business was refused. */
     public boolean run(Path file, Optional<Charset> encoding, NodeApi node, BiConsumer<JsonObject, String> out)
             throws IOException {
-        BusinessUpload delivery = new BusinessUpload(node);
-        BusinessFile.read(file, encoding, item -> take(repeats.checked(item), delivery));
-        deliver(delivery);
+
+        BusinessFile.read(file, encoding, item -> take(repeats.checked(item), node));
+        deliver(node);
+        long refused = refusals.count();
         if (replaced > 0) {
             err.println(replaced + " businesses replaced those that the node had under their ids");
         }
@@ -87,12 +93,12 @@ public final class BusinessImport {
         return refused == 0;
     }
 
-    private void take(Item item, BusinessUpload delivery) {
+    private void take(Item item, NodeApi node) {
         switch (item.kind()) {
-            case UNREADABLE -> refuse(item.where(), item.trouble());
+            case UNREADABLE -> refusals.add(item.where() + ": " + item.trouble());
             case SKIPPED -> {
                 skipped++;
-                note(item.where(), "skipped, " + item.trouble());
+                notes.add(item.where() + ": skipped, " + item.trouble());
             }
             case READ -> {
                 waiting.add(item);
@@ -100,46 +106,50 @@ public final class BusinessImport {
             }
         }
         if (waiting.size() == BATCH || waitingBytes >= BATCH_BYTES) {
-            deliver(delivery);
+            deliver(node);
         }
     }
 
-    private void deliver(BusinessUpload delivery) {
+    private void deliver(NodeApi node) {
         if (waiting.isEmpty()) {
             return;
         }
-        var results = delivery.send(waiting.stream().map(Item::business).toList());
+        List<JsonObject> results = send(node);
         for (int i = 0; i < waiting.size(); i++) {
             Item item = waiting.get(i);
-            if (!results.get(i).trouble().isEmpty()) {
-                refuse(item.where(), results.get(i).trouble());
+            JsonObject result = results.get(i);
+            if (!"SUCCEEDED".equals(result.getString("status"))) {
+                refusals.add(item.where() + ": " + reason(result));
                 continue;
             }
             taken++;
-            replaced += results.get(i).hasReplaced() ? 1 : 0;
+            replaced += result.getInteger("http_status") == OK ? 1 : 0;
             if (!item.trouble().isEmpty()) {
-                note(item.where(), item.trouble());
+                notes.add(item.where() + ": " + item.trouble());
             }
         }
         waiting.clear();
         waitingBytes = 0;
     }
 
-    private void note(String where, String text) {
-        notes++;
-        if (notes <= TROUBLES_MAX) {
-            err.println(where + ": " + text);
-        } else if (notes == TROUBLES_MAX + 1) {
-            err.println("further notes are left out");
+    private List<JsonObject> send(NodeApi node) {
+        JsonObject body =
+                JsonObject.of("businesses", waiting.stream().map(Item::business).toList());
+        try {
+            NodeApi.Response response = node.exchange("POST", "/v1/businesses/batch", NodeApi.JSON, body.toBuffer());
+            if (response.status() != OK) {
+                throw new IOException(response.detail());
+            }
+            return ApiForms.objects(response.json(), "results");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private void refuse(String where, String trouble) {
-        refused++;
-        if (refused <= TROUBLES_MAX) {
-            err.println(where + ": " + trouble);
-        } else if (refused == TROUBLES_MAX + 1) {
-            err.println("further errors are only counted");
-        }
+    private static String reason(JsonObject result) {
+        List<JsonObject> errors = ApiForms.objects(result, "errors");
+        return errors.isEmpty()
+                ? result.getString("detail", result.getString("code", "refused"))
+                : errors.get(0).getString("detail");
     }
 }

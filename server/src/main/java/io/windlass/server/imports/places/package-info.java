@@ -4,7 +4,7 @@
  * <pre>
  *   BusinessFile   CSV, GeoJSON, JSON or XML ---> Entry ---> Item: a business, or the trouble
  *   Repeats        holds back what would overwrite an earlier item
- *   BusinessUpload sends businesses in batches, and tells which the node refuses
+ *   BusinessImport sends businesses in batches, and tells which the node refuses
  * </pre>
  */
 package io.windlass.server.imports.places;

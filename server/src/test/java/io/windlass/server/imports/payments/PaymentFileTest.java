@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the same two payments in the formats that people and programs produce. */
 class PaymentFileTest {
+    private static final Hints NO_HINTS = new Hints(Optional.empty(), Optional.empty());
     private static final List<String> BOTH = List.of("bank>alice 1250.00 EUR p-1", "alice>café 24.99 EUR p-2");
 
     @TempDir
@@ -30,7 +31,7 @@ class PaymentFileTest {
     @ParameterizedTest
     @MethodSource("forms")
     void theSamePaymentsAreReadInEveryForm(String text) throws IOException {
-        assertEquals(BOTH, read(text, StandardCharsets.UTF_8, Hints.NONE));
+        assertEquals(BOTH, read(text, StandardCharsets.UTF_8, NO_HINTS));
     }
 
     private static Stream<String> forms() {
@@ -89,15 +90,15 @@ class PaymentFileTest {
     void theEncodingIsRecognisedWithAndWithoutItsMark(String name) throws IOException {
         String text = "from,to,amount,currency,id\nbank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
         Charset charset = Charset.forName(name);
-        assertEquals(BOTH, read(text, charset, Hints.NONE));
-        assertEquals(BOTH, read("\uFEFF" + text, charset, Hints.NONE));
+        assertEquals(BOTH, read(text, charset, NO_HINTS));
+        assertEquals(BOTH, read("\uFEFF" + text, charset, NO_HINTS));
     }
 
     @Test
     void anOldCodePageHasToBeNamed() throws IOException {
         String text = "bank,alice,1250.00,EUR,p-1\nalice,café,24.99,EUR,p-2";
         Charset western = Charset.forName("windows-1252");
-        String message = refusal(text, western, Hints.NONE);
+        String message = refusal(text, western, NO_HINTS);
         assertTrue(message.startsWith("line 2: the text is not UTF-8"), message);
         assertTrue(message.contains("--encoding windows-1252"), message);
         assertEquals(BOTH, read(text, western, new Hints(Optional.of(western), Optional.empty())));
@@ -106,7 +107,7 @@ class PaymentFileTest {
     @Test
     void anAmountThatMayBeTwoThingsIsRefusedWithItsLine() throws IOException {
         String text = "from;to;amount;currency;id\nbank;alice;1.250;EUR;p-1";
-        String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
+        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
         assertTrue(message.startsWith("line 2: the amount 1.250 may be thousands"), message);
         List<String> thousands = List.of("bank>alice 1250 EUR p-1");
         assertEquals(thousands, read(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of(','))));
@@ -116,13 +117,13 @@ class PaymentFileTest {
     void aCurrencyWithThreeDecimalsTellsWhatThePointMeans() throws IOException {
         assertEquals(
                 List.of("bank>alice 1.250 KWD p-1"),
-                read("bank,alice,1.250,KWD,p-1", StandardCharsets.UTF_8, Hints.NONE));
+                read("bank,alice,1.250,KWD,p-1", StandardCharsets.UTF_8, NO_HINTS));
     }
 
     @Test
     void twoDecimalMarksInOneFileAreRefused() throws IOException {
         String text = "bank;alice;12,50;EUR;p-1\nbank;alice;12.50;EUR;p-2";
-        String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
+        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
         assertTrue(message.startsWith("lines 2 and 1 have different decimal marks"), message);
         assertTrue(refusal(text, StandardCharsets.UTF_8, new Hints(Optional.empty(), Optional.of('.')))
                 .startsWith("line 1: the decimal mark is not ."));
@@ -136,7 +137,7 @@ class PaymentFileTest {
                 "from,payer,to,amount,currency,id\nbank,bank,alice,12.50,EUR,p-1"
             })
     void aHeadingThatDoesNotNameEachColumnOnceIsRefused(String text) throws IOException {
-        String message = refusal(text, StandardCharsets.UTF_8, Hints.NONE);
+        String message = refusal(text, StandardCharsets.UTF_8, NO_HINTS);
         assertTrue(message.startsWith("line 1: "), message);
         assertTrue(message.contains("name the columns from,to,amount,currency,id"), message);
     }
@@ -152,14 +153,14 @@ class PaymentFileTest {
                         "4: the currency is 00; an amount with the file's separator in it needs" + " quotes",
                         "bank>alice 1250.00 EUR p-1",
                         "alice>café 1e5 EUR p-2"),
-                read(text, StandardCharsets.UTF_8, Hints.NONE));
+                read(text, StandardCharsets.UTF_8, NO_HINTS));
     }
 
     @Test
     void aQuotedNameMayHoldALineBreakAndTheSeparator() throws IOException {
         assertEquals(
                 List.of("bank>shop, Main\nStreet 1 12.50 EUR p-1"),
-                read("bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1", StandardCharsets.UTF_8, Hints.NONE));
+                read("bank,\"shop, Main\nStreet 1\",12.50,EUR,p-1", StandardCharsets.UTF_8, NO_HINTS));
     }
 
     private String refusal(String text, Charset charset, Hints hints) throws IOException {
