@@ -1,11 +1,9 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Crossing;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
@@ -13,7 +11,6 @@ import io.windlass.perf.bench.load.TargetOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "crossing",
         description = "Transfers between four partitions against local ones, in turns on one node.",
         mixinStandardHelpOptions = true)
-final class CrossingCommand implements Callable<Integer> {
+final class CrossingCommand implements Runnable {
     private static final String ENDED = "windlass_business_events_total";
     private static final int BATCH = 4_096;
     private static final double SHARE = 0.75;
@@ -47,12 +44,12 @@ final class CrossingCommand implements Callable<Integer> {
     private int seconds = 3;
 
     @Override
-    public Integer call() {
-        return target.measure(this::measure, "groups.money.partitions=4");
+    public void run() {
+        target.measure(this::measure, "groups.money.partitions=4");
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        Funded funded = Funded.at(subject, vertx, accounts, "uniform", "random");
+    private Figures measure(Subject subject) {
+        Funded funded = Funded.at(subject, accounts);
         Turn local = new Turn("local", 0, BATCH);
         Turn saga = new Turn(Crossing.SAGA, SHARE, BATCH);
         Turn tcc = new Turn("tcc", SHARE, BATCH);
@@ -61,7 +58,7 @@ final class CrossingCommand implements Callable<Integer> {
         List<Turn> turns = List.of(local, saga, tcc, oneLocal, oneSaga);
         for (int round = -warmup; round < Math.max(1, rounds); round++) {
             for (Turn turn : turns) {
-                turn.take(vertx, subject, funded, round);
+                turn.take(subject, funded, round);
             }
         }
         Figures figures = new Figures();
@@ -101,17 +98,14 @@ final class CrossingCommand implements Callable<Integer> {
             this.batch = batch;
         }
 
-        void take(Vertx vertx, Subject subject, Funded funded, int round) {
+        void take(Subject subject, Funded funded, int round) {
             int width = batch == 1 ? 1 : 2;
             int length = batch == 1 ? 1 : seconds;
-            try (BinaryLoad line = new BinaryLoad(vertx, funded.crossing(share), Ids.of("random"), batch)) {
-                if (name.equals("tcc")) {
-                    line.useTcc();
-                }
-                line.connect(subject.binary(), width, width, funded.accounts().customers());
+            Crossing crossing = new Crossing(share, name.equals("tcc") ? name : Crossing.SAGA);
+            try (BinaryLoad line = new BinaryLoad(funded.with(crossing), batch, width, width)) {
                 double before = subject.cpuSeconds().orElse(0.0);
                 double endedBefore = subject.meter(ENDED);
-                Tally tally = line.run(RequestRate.of("max", batch), TimeUnit.SECONDS.toNanos(length));
+                Tally tally = line.run(RequestRate.MAX, TimeUnit.SECONDS.toNanos(length));
                 double cpu = subject.cpuSeconds().orElse(0.0) - before;
                 int at = Math.max(0, round);
                 rates[at] = (double) tally.accepted() / length;

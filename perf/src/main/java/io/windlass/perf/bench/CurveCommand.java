@@ -1,10 +1,8 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.Meters;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Subject;
@@ -12,7 +10,6 @@ import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
 import java.util.Locale;
 import java.util.StringJoiner;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -28,7 +25,7 @@ import picocli.CommandLine.Option;
             "The line curve= has clients:transfers a second:p50 us:p99 us:transfers in a frame."
         },
         mixinStandardHelpOptions = true)
-final class CurveCommand implements Callable<Integer> {
+final class CurveCommand implements Runnable {
     private static final int CLIENTS_MAX = 4_096;
     private static final double NANOS_PER_MICRO = 1e3;
 
@@ -57,20 +54,20 @@ final class CurveCommand implements Callable<Integer> {
     private int accounts = 10_000;
 
     @Override
-    public Integer call() {
-        return target.measure(this::measure);
+    public void run() {
+        target.measure(this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        Funded funded = Funded.at(subject, vertx, accounts, "uniform", "random");
-        try (BinaryLoad warm = connect(vertx, subject, funded, CLIENTS_MAX / 4)) {
+    private Figures measure(Subject subject) {
+        Funded funded = Funded.at(subject, accounts);
+        try (BinaryLoad warm = connect(funded, CLIENTS_MAX / 4)) {
             warm.run(RequestRate.MAX, TimeUnit.SECONDS.toNanos(warmup));
         }
         StringJoiner curve = new StringJoiner(",");
         Figures figures = new Figures();
         double best = 0;
         for (int clients = 1; clients <= CLIENTS_MAX; clients *= 2) {
-            Point point = point(vertx, subject, funded, clients);
+            Point point = point(subject, funded, clients);
             best = Math.max(best, point.perSecond);
             point.addTo(figures);
             curve.add(point.toString());
@@ -78,8 +75,8 @@ final class CurveCommand implements Callable<Integer> {
         return figures.number("peak_per_s", best).text("curve", curve.toString());
     }
 
-    private Point point(Vertx vertx, Subject subject, Funded funded, int clients) {
-        try (BinaryLoad load = connect(vertx, subject, funded, clients)) {
+    private Point point(Subject subject, Funded funded, int clients) {
+        try (BinaryLoad load = connect(funded, clients)) {
             load.run(RequestRate.MAX, TimeUnit.SECONDS.toNanos(1));
             Meters before = Meters.of(subject);
             Tally tally = load.run(RequestRate.MAX, TimeUnit.SECONDS.toNanos(seconds));
@@ -94,11 +91,9 @@ final class CurveCommand implements Callable<Integer> {
         }
     }
 
-    private BinaryLoad connect(Vertx vertx, Subject subject, Funded funded, int clients) {
+    private BinaryLoad connect(Funded funded, int clients) {
         int lines = Math.min(connections, clients);
-        BinaryLoad load = new BinaryLoad(vertx, funded.pairs(), Ids.random(), 1);
-        load.connect(subject.binary(), lines, clients / lines, funded.accounts().customers());
-        return load;
+        return new BinaryLoad(funded, 1, lines, clients / lines);
     }
 
     /** The result for one client count. */

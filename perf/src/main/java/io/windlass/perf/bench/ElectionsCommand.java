@@ -1,22 +1,17 @@
 package io.windlass.perf.bench;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.vertx.core.Vertx;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.Generator;
-import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.LocalCluster;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Scratch;
 import io.windlass.perf.bench.load.Subject;
-import io.windlass.perf.bench.load.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +24,7 @@ import picocli.CommandLine.Option;
             "a leader. A stall of a Raft thread at about that time explains an election."
         },
         mixinStandardHelpOptions = true)
-final class ElectionsCommand implements Callable<Integer> {
+final class ElectionsCommand implements Runnable {
     private static final int BATCH = 64;
     private static final int CONNECTIONS = 4;
     private static final int ACCOUNTS = 10_000;
@@ -66,27 +61,21 @@ final class ElectionsCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        Vertx vertx = Generator.vertx();
+    public void run() {
         try (Scratch scratch = Scratch.make();
                 LocalCluster cluster = new LocalCluster(scratch.path())) {
             cluster.run("start");
             List<Subject> nodes = cluster.nodes().stream()
-                    .map(node -> Subject.at(cluster.address(node, "").getAuthority()))
+                    .map(node -> Subject.at(cluster.client(node).api().address().getAuthority()))
                     .toList();
-            measure(vertx, nodes, nodes.get(cluster.leader() - 1)).print(System.out);
+            measure(nodes, nodes.get(cluster.leader() - 1)).print(System.out);
             nodes.forEach(Subject::close);
-        } finally {
-            Waits.on(vertx.close());
         }
-        return 0;
     }
 
-    private Figures measure(Vertx vertx, List<Subject> nodes, Subject leader) {
-        Funded funded = Funded.at(leader, vertx, ACCOUNTS, "uniform", "random");
-        try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.random(), BATCH)) {
-            line.connect(
-                    leader.binary(), CONNECTIONS, CONNECTIONS, funded.accounts().customers());
+    private Figures measure(List<Subject> nodes, Subject leader) {
+        Funded funded = Funded.at(leader, ACCOUNTS);
+        try (BinaryLoad line = new BinaryLoad(funded, BATCH, CONNECTIONS, CONNECTIONS)) {
             return measure(line, nodes);
         }
     }
@@ -123,12 +112,12 @@ final class ElectionsCommand implements Callable<Integer> {
             before = now;
         }
         return new Figures()
-                .number("minutes", (long) minutes)
+                .number("minutes", minutes)
                 .number("cpu_share", shares / stretches)
                 .number("transfers_per_s", accepted / (double) (stretches * STRETCH_SECONDS))
                 .number("elections", before.term() - first.term())
                 .number("stalls", before.stalls() - first.stalls())
                 .number("unexplained", unexplained)
-                .text("jdk", Runtime.version().toString());
+                .jdk();
     }
 }

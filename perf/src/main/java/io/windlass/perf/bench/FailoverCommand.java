@@ -1,15 +1,13 @@
 package io.windlass.perf.bench;
 
-import io.windlass.perf.bench.load.Asker;
+import io.windlass.perf.bench.load.BenchClient;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.LocalCluster;
 import io.windlass.perf.bench.load.Scratch;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -23,7 +21,7 @@ import picocli.CommandLine.Option;
             "it takes until another one accepts a write. Each one is back before the next one dies."
         },
         mixinStandardHelpOptions = true)
-final class FailoverCommand implements Callable<Integer> {
+final class FailoverCommand implements Runnable {
     private static final int WRITES_BETWEEN = 200;
     private static final double MICROS_PER_MILLI = 1e3;
     private static final int DIGITS = 3;
@@ -38,11 +36,10 @@ final class FailoverCommand implements Callable<Integer> {
     private Path directory;
 
     private final Histogram micros = new Histogram(DIGITS);
-    private final Asker asker = new Asker();
     private int transfers;
 
     @Override
-    public Integer call() {
+    public void run() {
         if (directory == null) {
             try (Scratch scratch = Scratch.make()) {
                 measure(scratch.path());
@@ -52,7 +49,6 @@ final class FailoverCommand implements Callable<Integer> {
         }
         figures().print(System.out);
         micros.outputPercentileDistribution(System.out, 1, MICROS_PER_MILLI);
-        return 0;
     }
 
     private void measure(Path place) {
@@ -93,16 +89,15 @@ final class FailoverCommand implements Callable<Integer> {
                 + "\"currency\":\"USD\",\"transaction_id\":\"f-"
                 + transfers
                 + "\"}";
-        return asker.accepted("POST", addresses(cluster, nodes, "/v1/transfers"), json);
+        return BenchClient.untilAccepted(nodes.stream().map(cluster::client).toList(), "POST", "/v1/transfers", json);
     }
 
     private void open(LocalCluster cluster, String account, String kind) {
-        List<URI> addresses = addresses(cluster, List.of(1), "/v1/accounts/" + account);
-        asker.accepted("PUT", addresses, "{\"currency\":\"USD\",\"kind\":\"" + kind + "\"}");
-    }
-
-    private static List<URI> addresses(LocalCluster cluster, List<Integer> nodes, String path) {
-        return nodes.stream().map(node -> cluster.address(node, path)).toList();
+        BenchClient.untilAccepted(
+                List.of(cluster.client(1)),
+                "PUT",
+                "/v1/accounts/" + account,
+                "{\"currency\":\"USD\",\"kind\":\"" + kind + "\"}");
     }
 
     private Figures figures() {
@@ -111,7 +106,7 @@ final class FailoverCommand implements Callable<Integer> {
                 .number("p50_ms", micros.getValueAtPercentile(50) / MICROS_PER_MILLI)
                 .number("p99_ms", micros.getValueAtPercentile(99) / MICROS_PER_MILLI)
                 .number("max_ms", micros.getMaxValue() / MICROS_PER_MILLI)
-                .number("writes", (long) transfers)
-                .text("jdk", Runtime.version().toString());
+                .number("writes", transfers)
+                .jdk();
     }
 }

@@ -1,21 +1,22 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.BinaryLoad;
+import io.windlass.perf.bench.load.Crossing;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
 import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.Load;
+import io.windlass.perf.bench.load.NumberedScript;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Script;
+import io.windlass.perf.bench.load.Skew;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
 import java.time.Instant;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
             "Half of the reads are of the hot account. first_* is the round after the writes."
         },
         mixinStandardHelpOptions = true)
-final class HistoryCommand implements Callable<Integer> {
+final class HistoryCommand implements Runnable {
     private static final long STEP_NANOS = 200_000_000L;
 
     @Mixin
@@ -54,17 +55,16 @@ final class HistoryCommand implements Callable<Integer> {
     private final SplittableRandom random = new SplittableRandom(1);
 
     @Override
-    public Integer call() {
-        return target.measure(this::measure);
+    public void run() {
+        target.measure(this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
+    private Figures measure(Subject subject) {
 
-        Funded funded = Funded.at(subject, vertx, accounts, "one", "random");
+        Funded funded = Funded.at(subject, accounts, Skew.ONE, Ids.random(), Crossing.NONE);
         long first = subject.sequence();
         long fromMillis = System.currentTimeMillis();
-        try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.of("random"), batch)) {
-            line.connect(subject.binary(), 2, 2, funded.accounts().customers());
+        try (BinaryLoad line = new BinaryLoad(funded, batch, 2, 2)) {
             while (subject.sequence() - first < events) {
                 line.run(RequestRate.MAX, STEP_NANOS);
             }
@@ -76,14 +76,14 @@ final class HistoryCommand implements Callable<Integer> {
                 + "/statement?limit=100&from="
                 + Instant.ofEpochMilli(random.nextLong(fromMillis, toMillis));
         Figures figures = new Figures().number("events", last);
-        try (Load load = Load.connect(vertx, subject.address(), 1, 1)) {
+        try (Load load = Load.connect(subject, 1, 1)) {
             for (int round = 0; round <= rounds; round++) {
                 String name = round == 0 ? "first" : "round" + round;
-                add(figures, name + "_balance", load.all(new Reads(balance)));
-                add(figures, name + "_statement", load.all(new Reads(page)));
+                add(figures, name + "_balance", load.all(requests(balance)));
+                add(figures, name + "_statement", load.all(requests(page)));
             }
         }
-        return figures.text("jdk", Runtime.version().toString());
+        return figures.jdk();
     }
 
     private void add(Figures figures, String name, Tally tally) {
@@ -99,28 +99,8 @@ final class HistoryCommand implements Callable<Integer> {
         return "/v1/accounts/" + funded.accounts().customer(random.nextBoolean() ? 0 : random.nextInt(accounts));
     }
 
-    private final class Reads implements Script {
-        private final Supplier<String> paths;
-        private int sent;
-
-        Reads(Supplier<String> paths) {
-            this.paths = paths;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return sent < reads;
-        }
-
-        @Override
-        public Buffer next() {
-            sent++;
-            return Buffer.buffer("GET " + paths.get() + " HTTP/1.1\r\nHost: bench\r\n\r\n");
-        }
-
-        @Override
-        public void answered(int status, byte[] bytes, int from, int to, Tally tally) {
-            tally.count(status);
-        }
+    private Script requests(Supplier<String> paths) {
+        return new NumberedScript(
+                reads, number -> Buffer.buffer("GET " + paths.get() + " HTTP/1.1\r\nHost: bench\r\n\r\n"));
     }
 }

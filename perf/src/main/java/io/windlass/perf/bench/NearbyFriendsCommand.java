@@ -1,7 +1,6 @@
 package io.windlass.perf.bench;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -105,15 +104,15 @@ final class NearbyFriendsCommand implements Callable<Integer> {
             double server = node.cpuSeconds().orElseThrow() - serverBefore;
             double client = Processes.cpuSeconds(ProcessHandle.current().pid()) - clientBefore;
             new Figures()
-                    .number("users", (long) users)
-                    .number("friends", (long) friends)
+                    .number("users", users)
+                    .number("friends", friends)
                     .number("locations_per_s", (moves - movesBefore) / took)
                     .number("deliveries_per_s", millions * 1e6 / took)
                     .number("deliveries_per_write", millions * 1e6 / writes)
                     .latencies(nanos)
                     .number("server_cpu_s_per_million", server / millions)
                     .number("client_cpu_s_per_million", client / millions)
-                    .text("jdk", Runtime.version().toString())
+                    .jdk()
                     .print(System.out);
             for (Walker walker : walkers) {
                 walker.close();
@@ -124,11 +123,11 @@ final class NearbyFriendsCommand implements Callable<Integer> {
 
     /** Makes a ring in which everybody is friends with the nearest on both sides. */
     private void befriend(int port) {
-        Vertx vertx = Generator.vertx();
+
+        HttpClient client = Generator.VERTX.createHttpClient(
+                new HttpClientOptions().setPipelining(true).setKeepAlive(true),
+                new PoolOptions().setHttp1MaxSize(CONNECTIONS));
         try {
-            HttpClient client = vertx.createHttpClient(
-                    new HttpClientOptions().setPipelining(true).setKeepAlive(true),
-                    new PoolOptions().setHttp1MaxSize(CONNECTIONS));
             for (int step = 1; step <= friends / 2; step++) {
                 List<Future<?>> all = new ArrayList<>();
                 for (int i = 0; i < users; i++) {
@@ -138,7 +137,7 @@ final class NearbyFriendsCommand implements Callable<Integer> {
                 Waits.on(Future.all(all));
             }
         } finally {
-            Waits.on(vertx.close());
+            Waits.on(client.close());
         }
     }
 

@@ -1,23 +1,17 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.Figures;
-import io.windlass.perf.bench.load.Generator;
 import io.windlass.perf.bench.load.Http;
 import io.windlass.perf.bench.load.Load;
-import io.windlass.perf.bench.load.OwnProcess;
+import io.windlass.perf.bench.load.NumberedScript;
 import io.windlass.perf.bench.load.Scratch;
 import io.windlass.perf.bench.load.Script;
 import io.windlass.perf.bench.load.Subject;
-import io.windlass.perf.bench.load.Tally;
-import io.windlass.perf.bench.load.Waits;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "nights",
         description = "Loads two years of rates for hotels of 20 room types, then starts the node again.",
         mixinStandardHelpOptions = true)
-final class NightsCommand implements Callable<Integer> {
+final class NightsCommand implements Runnable {
     private static final int TYPES = 20;
     private static final int DAYS = 730;
 
@@ -45,41 +39,35 @@ final class NightsCommand implements Callable<Integer> {
     private final LocalDate first = LocalDate.now(ZoneOffset.UTC);
 
     @Override
-    public Integer call() {
-        Vertx vertx = Generator.vertx();
+    public void run() {
         try (Scratch scratch = Scratch.make()) {
             Figures figures = new Figures().number("nights", (long) hotels * TYPES * DAYS);
             String offered;
             long start = System.nanoTime();
-            try (OwnProcess node = OwnProcess.node(scratch.path(), List.of());
-                    Subject subject = Subject.at("127.0.0.1:" + node.port())) {
+            try (Subject subject = Subject.startIn(scratch.path())) {
                 figures.number("empty_start_s", (System.nanoTime() - start) / 1e9);
-                load(vertx, subject, figures);
+                load(subject, figures);
                 offered = offer(subject);
             }
             start = System.nanoTime();
-            try (OwnProcess node = OwnProcess.node(scratch.path(), List.of());
-                    Subject subject = Subject.at("127.0.0.1:" + node.port())) {
+            try (Subject subject = Subject.startIn(scratch.path())) {
                 if (!offer(subject).equals(offered)) {
                     throw new BenchException("the node has other rates after its start");
                 }
                 figures.number("start_s", (System.nanoTime() - start) / 1e9).print(System.out);
             }
-        } finally {
-            Waits.on(vertx.close());
         }
-        return 0;
     }
 
     private String offer(Subject subject) {
         return subject.get(path(hotels - 1) + "/availability?from=" + first + "&to=" + first.plusDays(3));
     }
 
-    private void load(Vertx vertx, Subject subject, Figures figures) {
+    private void load(Subject subject, Figures figures) {
         long before = subject.tableBytes();
         long start = System.nanoTime();
         int parts = TYPES / TYPES_AT_ONCE;
-        try (Load line = Load.connect(vertx, subject.address(), 1, 16)) {
+        try (Load line = Load.connect(subject, 1, 16)) {
             send(line, hotels, i -> Http.request("PUT", path(i), HOTEL));
             send(line, hotels * TYPES, i -> Http.request("PUT", path(i / TYPES) + "/room-types/t" + i % TYPES, TYPE));
             send(line, hotels * parts, i -> Http.request("POST", path(i / parts) + "/inventory", rates(i % parts)));
@@ -105,24 +93,7 @@ final class NightsCommand implements Callable<Integer> {
     }
 
     private static void send(Load line, int count, IntFunction<Buffer> requests) {
-        Script script = new Script() {
-            private int sent;
-
-            @Override
-            public boolean hasNext() {
-                return sent < count;
-            }
-
-            @Override
-            public Buffer next() {
-                return requests.apply(sent++);
-            }
-
-            @Override
-            public void answered(int status, byte[] bytes, int from, int to, Tally tally) {
-                tally.count(status);
-            }
-        };
+        Script script = new NumberedScript(count, number -> requests.apply((int) number));
         if (line.all(script).accepted() != count) {
             throw new BenchException("the node has refused hotels or rates: it needs a larger heap");
         }

@@ -1,23 +1,18 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
-import io.windlass.perf.bench.load.BenchAccounts;
 import io.windlass.perf.bench.load.Figures;
-import io.windlass.perf.bench.load.Funding;
+import io.windlass.perf.bench.load.Funded;
 import io.windlass.perf.bench.load.JsonTransfers;
 import io.windlass.perf.bench.load.Load;
+import io.windlass.perf.bench.load.NumberedScript;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Script;
-import io.windlass.perf.bench.load.SingleScript;
-import io.windlass.perf.bench.load.Skew;
 import io.windlass.perf.bench.load.Storm;
 import io.windlass.perf.bench.load.StormTally;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
 import java.util.Arrays;
-import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +26,7 @@ import picocli.CommandLine.Option;
             "and looks how soon half the peak is served as before."
         },
         mixinStandardHelpOptions = true)
-final class OverloadCommand implements Callable<Integer> {
+final class OverloadCommand implements Runnable {
     private static final int ACCOUNTS = 10_000;
     private static final int USUAL_CONNECTIONS = 64;
     private static final int WINDOWS_BEFORE = 7;
@@ -59,33 +54,33 @@ final class OverloadCommand implements Callable<Integer> {
     private int warmup = 15;
 
     @Override
-    public Integer call() {
-        return target.measure(this::measure);
+    public void run() {
+        target.measure(this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        String run = Long.toHexString(new SplittableRandom().nextLong() | Long.MIN_VALUE);
+    private Figures measure(Subject subject) {
+
         int partitions = subject.money().getInteger("partitions");
-        JsonTransfers transfers = funded(vertx, subject, new BenchAccounts(run, ACCOUNTS, partitions));
-        Script script = new SingleScript(number -> transfers.next(), Long.MAX_VALUE);
+        JsonTransfers transfers = Funded.at(subject, ACCOUNTS).transfers();
+        Script script = NumberedScript.transfers(transfers::next);
         Figures figures = new Figures();
-        double peak = peak(vertx, subject, script);
+        double peak = peak(subject, script);
         RequestRate half = new RequestRate(peak / 2);
-        double before = usualP99(vertx, subject, script, half);
+        double before = usualP99(subject, script, half);
         figures.number("peak_per_s", peak).number("half_p99_us", before / 1e3);
-        try (Storm storm = Storm.connect(vertx, subject.address(), connections)) {
+        try (Storm storm = Storm.connect(subject.address(), connections)) {
             storm(storm, transfers, "2x", 2 * peak, false).addTo(figures, "2x", peak, seconds);
             storm(storm, transfers, "5x", 5 * peak, false).addTo(figures, "5x", peak, seconds);
             storm(storm, transfers, "5x_retries", 5 * peak, true).addTo(figures, "5x_retries", peak, seconds);
         }
         long end = System.nanoTime();
-        try (Load usual = Load.connect(vertx, subject.address(), USUAL_CONNECTIONS, 1)) {
+        try (Load usual = Load.connect(subject, USUAL_CONNECTIONS, 1)) {
             recover(usual, script, half, before, end, figures);
         }
         return figures.number("connections", connections)
                 .number("deadline_ms", deadlineMillis)
                 .text("durability", subject.money().getString("durability"))
-                .text("jdk", Runtime.version().toString())
+                .jdk()
                 .number("partitions", partitions);
     }
 
@@ -93,18 +88,12 @@ final class OverloadCommand implements Callable<Integer> {
      * Measures the peak closed-loop rate. It uses the same clients as the overload, so that the
      * cost of the connections is not attributed to overload.
      */
-    private double peak(Vertx vertx, Subject subject, Script script) {
+    private double peak(Subject subject, Script script) {
         long nanos = TimeUnit.SECONDS.toNanos(Math.max(5, seconds / 4));
-        try (Load load = Load.connect(vertx, subject.address(), connections, 1)) {
+        try (Load load = Load.connect(subject, connections, 1)) {
             load.run(script, RequestRate.MAX, TimeUnit.SECONDS.toNanos(warmup));
             return load.run(script, RequestRate.MAX, nanos).accepted() / (nanos / NANOS_PER_SECOND);
         }
-    }
-
-    private static JsonTransfers funded(Vertx vertx, Subject subject, BenchAccounts accounts) {
-        JsonTransfers transfers = new JsonTransfers(accounts, Skew.UNIFORM);
-        Funding.run(vertx, subject, accounts, transfers);
-        return transfers;
     }
 
     private StormTally storm(Storm storm, JsonTransfers transfers, String name, double perSecond, boolean hasRetries) {
@@ -118,9 +107,9 @@ final class OverloadCommand implements Callable<Integer> {
     }
 
     /** The median p99 of several windows, since a single window may include a machine pause. */
-    private static double usualP99(Vertx vertx, Subject subject, Script script, RequestRate half) {
+    private static double usualP99(Subject subject, Script script, RequestRate half) {
         double[] each = new double[WINDOWS_BEFORE];
-        try (Load usual = Load.connect(vertx, subject.address(), USUAL_CONNECTIONS, 1)) {
+        try (Load usual = Load.connect(subject, USUAL_CONNECTIONS, 1)) {
             for (int i = 0; i < WINDOWS_BEFORE; i++) {
                 each[i] = windowP99(usual, script, half);
             }

@@ -1,19 +1,14 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.Generator;
-import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.LagReader;
 import io.windlass.perf.bench.load.Pauses;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.SafepointLog;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
-import io.windlass.perf.bench.load.Waits;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +21,7 @@ import picocli.CommandLine.Option;
             "makes snapshots and files of ids."
         },
         mixinStandardHelpOptions = true)
-final class PausesCommand implements Callable<Integer> {
+final class PausesCommand implements Runnable {
     private static final int BATCH = 64;
     private static final int PEAK_SECONDS = 10;
     private static final double NANOS_PER_MINUTE = 60e9;
@@ -53,20 +48,15 @@ final class PausesCommand implements Callable<Integer> {
     private int accounts = 10_000;
 
     @Override
-    public Integer call() {
-        Vertx vertx = Generator.vertx();
+    public void run() {
         try (Subject subject = Subject.ofPauses()) {
-            measure(vertx, subject).print(System.out);
-        } finally {
-            Waits.on(vertx.close());
+            measure(subject).print(System.out);
         }
-        return 0;
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        Funded funded = Funded.at(subject, vertx, accounts, "uniform", "random");
-        try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.random(), BATCH)) {
-            line.connect(subject.binary(), connections, 1, funded.accounts().customers());
+    private Figures measure(Subject subject) {
+        Funded funded = Funded.at(subject, accounts);
+        try (BinaryLoad line = new BinaryLoad(funded, BATCH, connections, 1)) {
             line.run(RequestRate.MAX, TimeUnit.SECONDS.toNanos(warmup));
             double perSecond = rate > 0 ? rate : peak(line) / 2;
             RequestRate pace = new RequestRate(perSecond / BATCH);
@@ -95,15 +85,13 @@ final class PausesCommand implements Callable<Integer> {
             figures.number("snapshots", orSay(subject.logged(SNAPSHOT) - snapshots, "snapshot"))
                     .number("sealed_files", orSay(subject.logged(SEALED) - files, "file of ids"))
                     .number("transfers_per_s", tally.accepted() / (nanos / NANOS_PER_SECOND))
-                    .number("accepted", tally.accepted())
-                    .number("rejected", tally.rejected())
-                    .number("errors", tally.errors())
+                    .outcomes(tally)
                     .latencies(tally.latencies());
         }
         subject.addMemoryTo(figures);
         return figures.number("seconds", nanos / NANOS_PER_SECOND)
                 .text("durability", subject.money().getString("durability"))
-                .text("jdk", Runtime.version().toString());
+                .jdk();
     }
 
     private static long orSay(long count, String what) {

@@ -1,9 +1,7 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import io.windlass.perf.bench.load.Asker;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Http;
@@ -15,12 +13,9 @@ import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
 import java.math.BigDecimal;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -32,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "payments",
         description = "Payments with the sandbox: opened, paid, confirmed and booked in the ledger.",
         mixinStandardHelpOptions = true)
-final class PaymentsCommand implements Callable<Integer> {
+final class PaymentsCommand implements Runnable {
     private static final String BALANCE = "/v1/accounts/payments:pending:bench/balance";
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -54,13 +49,13 @@ final class PaymentsCommand implements Callable<Integer> {
     private int memoryAfter;
 
     @Override
-    public Integer call() {
-        return target.measure(memoryAfter > 0 ? this::memory : this::measure);
+    public void run() {
+        target.measure(memoryAfter > 0 ? this::memory : this::measure);
     }
 
-    private Figures memory(Vertx vertx, Subject subject) {
+    private Figures memory(Subject subject) {
         addSeller(subject);
-        try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
+        try (Load line = Load.connect(subject, load.connections, load.inFlight)) {
             long start = System.nanoTime();
             long first = tableBytesAfter(line, subject, memoryAfter / 10);
             long last = tableBytesAfter(line, subject, memoryAfter - memoryAfter / 10);
@@ -100,22 +95,17 @@ final class PaymentsCommand implements Callable<Integer> {
     }
 
     private static void addSeller(Subject subject) {
-        new Asker()
-                .accepted(
-                        "PUT",
-                        List.of(URI.create("http://" + subject.address() + "/v1/sellers/bench")),
-                        "{\"name\":\"Bench\",\"currency\":\"USD\"}");
+        subject.send("PUT", "/v1/sellers/bench", "{\"name\":\"Bench\",\"currency\":\"USD\"}");
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
+    private Figures measure(Subject subject) {
         addSeller(subject);
-        try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
+        try (Load line = Load.connect(subject, load.connections, load.inFlight)) {
             long before = booked(subject);
             do {
                 round(line, subject, load.warmup);
             } while (booked(subject) - before < load.seen);
-            return round(line, subject, load.seconds)
-                    .text("jdk", Runtime.version().toString());
+            return round(line, subject, load.seconds).jdk();
         }
     }
 
@@ -130,9 +120,7 @@ final class PaymentsCommand implements Callable<Integer> {
         double elapsed = (System.nanoTime() - start) / 1e9;
         Figures figures = new Figures()
                 .number("payments_per_s", tally.accepted() / elapsed)
-                .number("accepted", tally.accepted())
-                .number("rejected", tally.rejected())
-                .number("errors", tally.errors())
+                .outcomes(tally)
                 .number("seconds", elapsed);
         cpuBefore
                 .flatMap(first -> subject.cpuSeconds().map(last -> last - first))

@@ -1,26 +1,19 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
-import io.vertx.core.net.SocketAddress;
 import io.windlass.perf.bench.load.BatchScript;
-import io.windlass.perf.bench.load.BenchAccounts;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.Figures;
-import io.windlass.perf.bench.load.Generator;
+import io.windlass.perf.bench.load.Funded;
 import io.windlass.perf.bench.load.JsonTransfers;
 import io.windlass.perf.bench.load.Load;
-import io.windlass.perf.bench.load.OpenScript;
 import io.windlass.perf.bench.load.OwnProcess;
 import io.windlass.perf.bench.load.Rebuilt;
 import io.windlass.perf.bench.load.Scratch;
-import io.windlass.perf.bench.load.Skew;
-import io.windlass.perf.bench.load.Tally;
-import io.windlass.perf.bench.load.Waits;
+import io.windlass.perf.bench.load.Subject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +28,7 @@ import picocli.CommandLine.Option;
             "Then scripts/replay rebuilds the same state; its figures begin with rebuilt_."
         },
         mixinStandardHelpOptions = true)
-final class ReplayCommand implements Callable<Integer> {
+final class ReplayCommand implements Runnable {
     private static final Pattern REPLAYED =
             Pattern.compile("partition 1 replayed (\\d+) frames with (\\d+) events in ([0-9.]+) s");
     private static final String[] NO_SNAPSHOT = {"snapshot.events=1000000000000", "snapshot.bytes=1000000000000"};
@@ -43,7 +36,6 @@ final class ReplayCommand implements Callable<Integer> {
     private static final String SNAPSHOT_MADE = "made a snapshot";
     private static final long LOOK_NANOS = 50_000_000;
     private static final int CONNECTIONS = 16;
-    private static final int IN_FLIGHT = 16;
     private static final int BATCH = 1_000;
     private static final double MILLIS = 1e6;
 
@@ -63,12 +55,11 @@ final class ReplayCommand implements Callable<Integer> {
     private Optional<Path> directory = Optional.empty();
 
     @Override
-    public Integer call() {
-        Vertx vertx = Generator.vertx();
+    public void run() {
         try (Scratch scratch = Scratch.make()) {
             Path place = directory.orElse(scratch.path());
             if (!Files.exists(place.resolve("data"))) {
-                write(vertx, place);
+                write(place);
                 if (snapshot) {
                     makeSnapshot(place);
                 }
@@ -83,24 +74,16 @@ final class ReplayCommand implements Callable<Integer> {
                 Rebuilt.of(place.resolve("data")).addTo(figures);
             }
             figures.print(System.out);
-        } finally {
-            Waits.on(vertx.close());
         }
-        return 0;
     }
 
-    private void write(Vertx vertx, Path place) {
-        try (OwnProcess node = OwnProcess.node(place, List.of(), NO_SNAPSHOT)) {
-            SocketAddress address = SocketAddress.inetSocketAddress(node.port(), "127.0.0.1");
-            BenchAccounts opened = new BenchAccounts("00000000", accounts, 1);
-            JsonTransfers source = new JsonTransfers(opened, Skew.UNIFORM);
-            try (Load load = Load.connect(vertx, address, CONNECTIONS, IN_FLIGHT)) {
-                load.all(new OpenScript(opened));
-            }
-            try (Load load = Load.connect(vertx, address, CONNECTIONS, 1)) {
-                load.all(new BatchScript(i -> source.funding((int) i), BATCH, accounts));
-                Tally written = load.all(new BatchScript(i -> source.next(), BATCH, transfers));
-                if (written.accepted() != transfers) {
+    private void write(Path place) {
+        try (Subject node = Subject.startIn(place, NO_SNAPSHOT)) {
+            JsonTransfers source = Funded.at(node, accounts).transfers();
+            try (Load load = Load.connect(node, CONNECTIONS, 1)) {
+                if (load.all(new BatchScript(i -> source.next(), BATCH, transfers))
+                                .accepted()
+                        != transfers) {
                     throw new BenchException("not all transfers were accepted");
                 }
             }
@@ -131,6 +114,6 @@ final class ReplayCommand implements Callable<Integer> {
                 .number("frames", frames)
                 .number("replay_s", seconds)
                 .number("ready_ms", readyMillis)
-                .text("jdk", Runtime.version().toString());
+                .jdk();
     }
 }

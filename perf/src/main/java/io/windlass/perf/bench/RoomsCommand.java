@@ -1,20 +1,16 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.windlass.perf.bench.load.Asker;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Http;
 import io.windlass.perf.bench.load.Load;
 import io.windlass.perf.bench.load.LoadOptions;
+import io.windlass.perf.bench.load.NumberedScript;
 import io.windlass.perf.bench.load.Script;
 import io.windlass.perf.bench.load.Stretch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
 import io.windlass.perf.bench.load.TargetOption;
-import java.net.URI;
-import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +20,7 @@ import picocli.CommandLine.Option;
         name = "rooms",
         description = "Drafts of one night of a hotel; with --clients, a race for its last rooms.",
         mixinStandardHelpOptions = true)
-final class RoomsCommand implements Callable<Integer> {
+final class RoomsCommand implements Runnable {
     private static final int MANY = 1_000_000;
     private static final String NIGHT =
             "\"room_type\":\"double\",\"check_in\":\"2030-01-01\",\"check_out\":\"2030-01-02\","
@@ -46,36 +42,30 @@ final class RoomsCommand implements Callable<Integer> {
     private int rooms = 110;
 
     @Override
-    public Integer call() {
-        return target.measure(clients > 0 ? this::race : this::measure);
+    public void run() {
+        target.measure(clients > 0 ? this::race : this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
+    private Figures measure(Subject subject) {
         String hotel = "hot-" + System.currentTimeMillis();
         open(subject, hotel, MANY);
-        try (Load line = Load.connect(vertx, subject.address(), load.connections, load.inFlight)) {
+        try (Load line = Load.connect(subject, load.connections, load.inFlight)) {
             Stretch stretch = Stretch.run(
-                    (pace, nanos) -> line.run(new Drafts(hotel, Long.MAX_VALUE), pace, nanos),
-                    load,
-                    1,
-                    subject::cpuSeconds);
-            Figures figures = new Figures();
-            stretch.addTo(figures, "reservations_per_s");
-            stretch.addCostTo(figures);
-            return figures.text("jdk", Runtime.version().toString());
+                    (pace, nanos) -> line.run(drafts(hotel, Long.MAX_VALUE), pace, nanos), load, 1, subject);
+            return stretch.figures("reservations_per_s");
         }
     }
 
     /** The same race for other rooms goes first, since a new process compiles for a while. */
-    private Figures race(Vertx vertx, Subject subject) {
+    private Figures race(Subject subject) {
         open(subject, "warm-up", rooms);
         open(subject, "last", rooms);
         int lines = Math.min(load.connections, clients);
-        try (Load line = Load.connect(vertx, subject.address(), lines, clients / lines)) {
+        try (Load line = Load.connect(subject, lines, clients / lines)) {
             for (int i = 0; i < load.warmup; i++) {
-                line.all(new Drafts("warm-up", clients));
+                line.all(drafts("warm-up", clients));
             }
-            Tally tally = line.all(new Drafts("last", clients));
+            Tally tally = line.all(drafts("last", clients));
             return new Figures()
                     .number("clients", clients)
                     .number("rooms", rooms)
@@ -87,42 +77,18 @@ final class RoomsCommand implements Callable<Integer> {
     }
 
     private static void open(Subject subject, String hotel, int count) {
-        String base = "http://" + subject.address() + "/v1/hotels/" + hotel;
-        Asker asker = new Asker();
-        asker.accepted(
+        String base = "/v1/hotels/" + hotel;
+
+        subject.send("PUT", base, "{\"name\":\"Bench\",\"currency\":\"USD\",\"overbooking_percent\":0}");
+        subject.send(
                 "PUT",
-                List.of(URI.create(base)),
-                "{\"name\":\"Bench\",\"currency\":\"USD\",\"overbooking_percent\":0}");
-        asker.accepted(
-                "PUT",
-                List.of(URI.create(base + "/room-types/double")),
+                base + "/room-types/double",
                 "{\"name\":\"Double\",\"guests\":2,\"rate\":\"100\",\"rooms\":" + count + "}");
     }
 
     /** Drafts of one room each. */
-    private static final class Drafts implements Script {
-        private final Buffer request;
-        private long left;
-
-        Drafts(String hotel, long count) {
-            this.request = Http.request("POST", "/v1/reservations/draft", "{\"hotel_id\":\"" + hotel + "\"," + NIGHT);
-            this.left = count;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return left > 0;
-        }
-
-        @Override
-        public Buffer next() {
-            left--;
-            return request.copy();
-        }
-
-        @Override
-        public void answered(int status, byte[] bytes, int from, int to, Tally tally) {
-            tally.count(status);
-        }
+    private static Script drafts(String hotel, long count) {
+        Buffer request = Http.request("POST", "/v1/reservations/draft", "{\"hotel_id\":\"" + hotel + "\"," + NIGHT);
+        return new NumberedScript(count, number -> request.copy());
     }
 }

@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "samples",
         description = "remote_write and a range query; --target may be a peer.",
         mixinStandardHelpOptions = true)
-final class SamplesCommand implements Callable<Integer> {
+final class SamplesCommand implements Runnable {
     private static final int BATCH = 1_000;
     private static final int CONNECTIONS = 4;
     private static final int WARM_UP_ROUNDS = 40;
@@ -50,8 +49,8 @@ final class SamplesCommand implements Callable<Integer> {
     private final long endMillis = System.currentTimeMillis() / 1_000 * 1_000;
 
     @Override
-    public Integer call() {
-        return target.measure((vertx, subject) -> measure(subject));
+    public void run() {
+        target.measure(this::measure);
     }
 
     private Figures measure(Subject subject) {

@@ -1,16 +1,11 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
-import io.windlass.perf.bench.load.Asker;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.LoadOptions;
 import io.windlass.perf.bench.load.ScoreLoad;
 import io.windlass.perf.bench.load.Stretch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.TargetOption;
-import java.net.URI;
-import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "scores",
         description = "Changes of scores on one leaderboard by the binary protocol.",
         mixinStandardHelpOptions = true)
-final class ScoresCommand implements Callable<Integer> {
+final class ScoresCommand implements Runnable {
     private static final String BOARD = "race";
 
     @Mixin
@@ -36,24 +31,18 @@ final class ScoresCommand implements Callable<Integer> {
     private int members = 1_000_000;
 
     @Override
-    public Integer call() {
+    public void run() {
         // Every member has a score before the measurement begins.
         load.seen = Math.max(load.seen, members);
-        return target.measure(this::measure);
+        target.measure(this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        URI leaderboards = URI.create("http://" + subject.address() + "/v1/leaderboards");
-        new Asker().accepted("POST", List.of(leaderboards), "{\"id\":\"" + BOARD + "\"}");
-        try (ScoreLoad line = new ScoreLoad(vertx, members, batch)) {
-            line.connect(subject.binary(), load.connections, load.inFlight, BOARD);
-            Stretch stretch = Stretch.run(line::run, load, batch, subject::cpuSeconds);
-            Figures figures = new Figures();
-            stretch.addTo(figures, "updates_per_s");
-            stretch.addCostTo(figures);
-            figures.text("jdk", Runtime.version().toString())
-                    .number("batch", batch)
-                    .number("members", members);
+    private Figures measure(Subject subject) {
+        subject.send("POST", "/v1/leaderboards", "{\"id\":\"" + BOARD + "\"}");
+        try (ScoreLoad line = new ScoreLoad(subject, load, BOARD, members, batch)) {
+            Stretch stretch = Stretch.run(line, load, batch, subject);
+            Figures figures =
+                    stretch.figures("updates_per_s").number("batch", batch).number("members", members);
             subject.addMemoryTo(figures);
             return figures;
         }

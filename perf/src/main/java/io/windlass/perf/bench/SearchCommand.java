@@ -3,19 +3,16 @@ package io.windlass.perf.bench;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.windlass.base.geo.Coordinates;
-import io.windlass.perf.bench.load.Asker;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.DensePlaces;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.OwnRedis;
 import io.windlass.perf.bench.load.Subject;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.StringJoiner;
-import java.util.concurrent.Callable;
 import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -30,7 +27,7 @@ import picocli.CommandLine.Option;
             "Figures are the CPU time of each server for a search. Fails if a distance differs."
         },
         mixinStandardHelpOptions = true)
-final class SearchCommand implements Callable<Integer> {
+final class SearchCommand implements Runnable {
     private static final int NEAREST = 100;
     private static final int BATCH = 1_000;
     private static final double MICROS = 1e6;
@@ -63,14 +60,14 @@ final class SearchCommand implements Callable<Integer> {
     private Coordinates[] places = {};
 
     @Override
-    public Integer call() {
+    public void run() {
         places = DensePlaces.of(points, random);
-        try (Subject node = Subject.at("");
+        try (Subject node = Subject.start();
                 OwnRedis redis = new OwnRedis(node.directory())) {
             load(redis);
             load(node);
             for (int round = 0; round <= rounds; round++) {
-                figures.number("round", (long) round);
+                figures.number("round", round);
                 measure("500m", 500, node, redis, Math.max(1, searches / 5));
                 measure("5km", 5_000, node, redis, Math.max(1, searches / 100));
                 measure("20km", 20_000, node, redis, Math.max(1, searches / 1_000));
@@ -83,16 +80,14 @@ final class SearchCommand implements Callable<Integer> {
             }
         }
         new Figures()
-                .number("points", (long) points)
-                .number("compared", (long) compared)
-                .text("jdk", Runtime.version().toString())
+                .number("points", points)
+                .number("compared", compared)
+                .jdk()
                 .print(System.out);
-        return 0;
     }
 
     private void load(Subject node) {
-        Asker asker = new Asker();
-        List<URI> batch = List.of(URI.create("http://" + node.address() + "/v1/businesses/batch"));
+
         for (int from = 0; from < points; from += BATCH) {
             StringJoiner body = new StringJoiner(",", "{\"businesses\":[", "]}");
             for (int i = from; i < Math.min(points, from + BATCH); i++) {
@@ -104,7 +99,7 @@ final class SearchCommand implements Callable<Integer> {
                         places[i].latitude(),
                         places[i].longitude()));
             }
-            asker.accepted("POST", batch, body.toString());
+            node.send("POST", "/v1/businesses/batch", body.toString());
         }
         String world = node.get("/v1/search/within?bbox=-180,-90,180,90&limit=1");
         if (new JsonObject(world).getInteger("total", 0) != points) {
@@ -120,7 +115,7 @@ final class SearchCommand implements Callable<Integer> {
                 add.add(degrees(places[i].latitude()));
                 add.add(Integer.toString(i));
             }
-            redis.ask(List.of(add));
+            redis.ask(add);
         }
     }
 
@@ -176,7 +171,7 @@ final class SearchCommand implements Callable<Integer> {
                 "COUNT",
                 Integer.toString(NEAREST),
                 "WITHDIST");
-        return ((List<?>) redis.ask(List.of(search)).get(0))
+        return ((List<?>) redis.ask(search))
                 .stream()
                         .map(one -> Double.valueOf((String) ((List<?>) one).get(1)))
                         .toList();

@@ -2,14 +2,11 @@ package io.windlass.perf.bench;
 
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.Figures;
-import io.windlass.perf.bench.load.OwnProcess;
-import io.windlass.perf.bench.load.Scratch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Walker;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,28 +30,26 @@ final class SocketsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         int total = WARM_UP_SOCKETS + sockets;
-        try (Scratch scratch = Scratch.make();
-                OwnProcess node = OwnProcess.node(scratch.path(), List.of(), Walker.settings(total));
-                Subject meters = Subject.at("127.0.0.1:" + node.port());
+        try (Subject node = Subject.start(Walker.settings(total));
                 Selector selector = Selector.open()) {
             connect(node, selector, 0, WARM_UP_SOCKETS);
-            double before = liveBytes(node, meters);
+            double before = liveBytes(node);
             connect(node, selector, WARM_UP_SOCKETS, total);
-            double after = liveBytes(node, meters);
-            long open = (long) meters.meter("windlass_live_connections") - WARM_UP_SOCKETS;
+            double after = liveBytes(node);
+            long open = (long) node.meter("windlass_live_connections") - WARM_UP_SOCKETS;
             new Figures()
                     .number("sockets", open)
                     .number("bytes_per_socket", (after - before) / open)
-                    .text("jdk", Runtime.version().toString())
+                    .jdk()
                     .print(System.out);
         }
         return 0;
     }
 
-    private static void connect(OwnProcess node, Selector selector, int from, int to) {
+    private static void connect(Subject node, Selector selector, int from, int to) {
         for (int user = from; user < to; user++) {
             try {
-                Walker.connect(node.port(), user, selector).move(user);
+                Walker.connect(node.address().port(), user, selector).move(user);
                 selector.selectNow(key -> Walker.read(key, time -> {}));
             } catch (IOException | BenchException e) {
                 throw new BenchException(
@@ -63,15 +58,16 @@ final class SocketsCommand implements Callable<Integer> {
         }
     }
 
-    private static double liveBytes(OwnProcess node, Subject meters) throws IOException, InterruptedException {
+    private static double liveBytes(Subject node) throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process collection = new ProcessBuilder(jcmd, Long.toString(node.pid()), "GC.run")
+        Process collection = new ProcessBuilder(
+                        jcmd, Long.toString(node.ownProcess().pid()), "GC.run")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         if (collection.waitFor() != 0) {
             throw new BenchException("jcmd could not run a collection in the node");
         }
-        return meters.meter("jvm_memory_used_bytes{area=\"heap\",id=\"G1 Old Gen\"}")
-                + meters.meter("jvm_buffer_memory_used_bytes{id=\"direct\"}");
+        return node.meter("jvm_memory_used_bytes{area=\"heap\",id=\"G1 Old Gen\"}")
+                + node.meter("jvm_buffer_memory_used_bytes{id=\"direct\"}");
     }
 }

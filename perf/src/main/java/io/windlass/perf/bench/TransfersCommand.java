@@ -1,6 +1,5 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.windlass.perf.bench.load.BatchScript;
 import io.windlass.perf.bench.load.BenchException;
@@ -13,17 +12,17 @@ import io.windlass.perf.bench.load.JsonTransfers;
 import io.windlass.perf.bench.load.Load;
 import io.windlass.perf.bench.load.LoadOptions;
 import io.windlass.perf.bench.load.Meters;
+import io.windlass.perf.bench.load.NumberedScript;
 import io.windlass.perf.bench.load.Script;
-import io.windlass.perf.bench.load.SingleScript;
+import io.windlass.perf.bench.load.Skew;
 import io.windlass.perf.bench.load.Stretch;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.SyncProbe;
 import io.windlass.perf.bench.load.TargetCredentials;
 import io.windlass.perf.bench.load.TargetOption;
-import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
         name = "transfers",
         description = "Transfers between funded accounts, one in a request or many.",
         mixinStandardHelpOptions = true)
-final class TransfersCommand implements Callable<Integer> {
+final class TransfersCommand implements Runnable {
     private static final int BATCH_MAX = 8_192;
 
     /** The partition count of a node that is started for cross-partition transfers. */
@@ -93,7 +92,7 @@ final class TransfersCommand implements Callable<Integer> {
     private Optional<Integer> partitions = Optional.empty();
 
     @Override
-    public Integer call() {
+    public void run() {
         if (batch < 1 || batch > BATCH_MAX) {
             throw new BenchException("--batch is " + batch + ", it has to be 1 to " + BATCH_MAX);
         }
@@ -104,20 +103,21 @@ final class TransfersCommand implements Callable<Integer> {
             throw new BenchException("--description and --ids text need --protocol http or json-batch");
         }
         int count = partitions.orElse(Crossing.of(cross, strategy, PARTITIONS).share() > 0 ? PARTITIONS : 1);
-        return target.measure(
+        target.measure(
                 this::measure,
-                () -> count == 1 ? Subject.at("") : Subject.at("", "groups.money.partitions=" + count),
+                () -> count == 1 ? Subject.start() : Subject.start("groups.money.partitions=" + count),
                 credentials);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
+    private Figures measure(Subject subject) {
         JsonObject money = subject.money();
         Crossing crossing = Crossing.of(cross, strategy, money.getInteger("partitions"));
         long begin = System.nanoTime();
-        Funded funded = Funded.at(subject, vertx, accounts, skew, ids, crossing);
+        Funded funded =
+                Funded.at(subject, accounts, Skew.valueOf(skew.toUpperCase(Locale.ROOT)), Ids.of(ids), crossing);
         double setUpSeconds = (System.nanoTime() - begin) / NANOS_PER_SECOND;
         Meters before = Meters.of(subject);
-        Stretch stretch = isBinary() ? binary(vertx, subject, funded) : http(vertx, subject, funded.transfers());
+        Stretch stretch = isBinary() ? binary(subject, funded) : http(subject, funded.transfers());
         Meters logged = Meters.of(subject).since(before);
         Histogram syncs = SyncProbe.measure(subject.directory());
         Figures figures = new Figures();
@@ -131,7 +131,7 @@ final class TransfersCommand implements Callable<Integer> {
         figures.number("bytes_per_transfer", logged.bytesPerEvent() * crossing.eventsPerTransfer())
                 .number("allocated_bytes", logged.allocatedPerEvent() * crossing.eventsPerTransfer())
                 .text("durability", money.getString("durability"))
-                .text("jdk", Runtime.version().toString())
+                .jdk()
                 .number("partitions", money.getInteger("partitions"))
                 .number("cross_share", crossing.share())
                 .text("strategy", strategy)
@@ -144,21 +144,16 @@ final class TransfersCommand implements Callable<Integer> {
         return figures;
     }
 
-    private Stretch http(Vertx vertx, Subject subject, JsonTransfers transfers) {
+    private Stretch http(Subject subject, JsonTransfers transfers) {
         Script script = script(transfers);
-        try (Load line = Load.connect(vertx, subject, load.connections, load.inFlight)) {
-            return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject::cpuSeconds);
+        try (Load line = Load.connect(subject, load.connections, load.inFlight)) {
+            return Stretch.run((pace, nanos) -> line.run(script, pace, nanos), load, perRequest(), subject);
         }
     }
 
-    private Stretch binary(Vertx vertx, Subject subject, Funded funded) {
-        List<String> customers = funded.accounts().customers();
-        try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.of(ids), batch)) {
-            if (isTcc()) {
-                line.useTcc();
-            }
-            line.connect(subject.binary(), load.connections, load.inFlight, customers);
-            return Stretch.run(line::run, load, perRequest(), subject::cpuSeconds);
+    private Stretch binary(Subject subject, Funded funded) {
+        try (BinaryLoad line = new BinaryLoad(funded, batch, load.connections, load.inFlight)) {
+            return Stretch.run(line, load, perRequest(), subject);
         }
     }
 
@@ -167,8 +162,10 @@ final class TransfersCommand implements Callable<Integer> {
     }
 
     private Script script(JsonTransfers transfers) {
-        LongFunction<String> next = number -> isDescribed ? transfers.nextDescribed() : transfers.next();
-        return isBatch() ? new BatchScript(next, batch, Long.MAX_VALUE) : new SingleScript(next, Long.MAX_VALUE);
+        Supplier<String> next = isDescribed ? transfers::nextDescribed : transfers::next;
+        return isBatch()
+                ? new BatchScript(number -> next.get(), batch, Long.MAX_VALUE)
+                : NumberedScript.transfers(next);
     }
 
     private boolean isTcc() {

@@ -1,12 +1,10 @@
 package io.windlass.perf.bench;
 
-import io.vertx.core.Vertx;
 import io.windlass.perf.bench.load.BenchAccounts;
 import io.windlass.perf.bench.load.BenchException;
 import io.windlass.perf.bench.load.BinaryLoad;
 import io.windlass.perf.bench.load.Figures;
 import io.windlass.perf.bench.load.Funded;
-import io.windlass.perf.bench.load.Ids;
 import io.windlass.perf.bench.load.RequestRate;
 import io.windlass.perf.bench.load.Subject;
 import io.windlass.perf.bench.load.Tally;
@@ -17,7 +15,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.Command;
@@ -33,7 +30,7 @@ import picocli.CommandLine.Option;
             "that the slowest watcher of everything lacked when the load ended."
         },
         mixinStandardHelpOptions = true)
-final class WatchersCommand implements Callable<Integer> {
+final class WatchersCommand implements Runnable {
     private static final int ACCOUNTS = 10_000;
     private static final int BATCH = 64;
     private static final int CONNECTIONS = 16;
@@ -60,15 +57,14 @@ final class WatchersCommand implements Callable<Integer> {
     private int rounds = 3;
 
     @Override
-    public Integer call() {
-        return target.measure(this::measure);
+    public void run() {
+        target.measure(this::measure);
     }
 
-    private Figures measure(Vertx vertx, Subject subject) {
-        Funded funded = Funded.at(subject, vertx, ACCOUNTS, "uniform", "random");
+    private Figures measure(Subject subject) {
+        Funded funded = Funded.at(subject, ACCOUNTS);
         Figures figures = new Figures();
-        try (BinaryLoad line = new BinaryLoad(vertx, funded.pairs(), Ids.of("random"), BATCH)) {
-            line.connect(subject.binary(), CONNECTIONS, 1, funded.accounts().customers());
+        try (BinaryLoad line = new BinaryLoad(funded, BATCH, CONNECTIONS, 1)) {
             for (int round = 0; round <= rounds; round++) {
                 String name = round == 0 ? "warmup" : "round" + round;
                 turn(line, seconds, figures, name + "_alone");
@@ -88,7 +84,7 @@ final class WatchersCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new BenchException("a watcher cannot connect: " + e, e);
         }
-        return figures.text("jdk", Runtime.version().toString());
+        return figures.jdk();
     }
 
     private List<AtomicLong> connect(Watchers watchers, BenchAccounts accounts) throws IOException {

@@ -2,12 +2,10 @@ package io.windlass.perf.pair;
 
 import io.vertx.core.json.JsonObject;
 import io.windlass.kernel.endpoint.Slots;
+import io.windlass.perf.bench.load.BenchClient;
+import io.windlass.server.nodeapi.NodeApi;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +29,15 @@ public final class OutageMain {
     private static final long PAUSE_NANOS = 50_000_000;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicLong moved = new AtomicLong();
     private final AtomicLong repeated = new AtomicLong();
     private final AtomicLong longestNanos = new AtomicLong();
     private final String strategy;
-    private final int port;
+    private final BenchClient node;
 
     private OutageMain(String strategy, int port) {
         this.strategy = strategy;
-        this.port = port;
+        this.node = BenchClient.local(port);
     }
 
     /** Measures once. */
@@ -79,16 +75,16 @@ public final class OutageMain {
         return Slots.idIn(0, index, 2) + ":" + strategy + "-" + client;
     }
 
-    private void open(String account) throws IOException, InterruptedException {
+    private void open(String account) throws IOException {
         JsonObject body =
                 new JsonObject().put("currency", "JPY").put("affinity", true).put("overdraft_limit", "1000000000");
-        HttpResponse<String> answer = send("PUT", "/v1/accounts/" + account, body.encode());
-        if (answer.statusCode() != CREATED) {
+        NodeApi.Response answer = node.send("PUT", "/v1/accounts/" + account, body.encode());
+        if (answer.status() != CREATED) {
             throw new IOException("the account " + account + " is not opened: " + answer.body());
         }
     }
 
-    private long payUntil(int client, long end) throws IOException, InterruptedException {
+    private long payUntil(int client, long end) throws IOException {
         long count = 0;
         while (System.nanoTime() < end) {
             pay(client, "t-" + count);
@@ -97,7 +93,7 @@ public final class OutageMain {
         return count;
     }
 
-    private void pay(int client, String id) throws IOException, InterruptedException {
+    private void pay(int client, String id) throws IOException {
         String body = new JsonObject()
                 .put("transaction_id", id)
                 .put("from_account", account(0, client))
@@ -107,20 +103,20 @@ public final class OutageMain {
                 .put("strategy", strategy)
                 .encode();
         long begin = System.nanoTime();
-        HttpResponse<String> answer = send("POST", "/v1/transfers", body);
-        while (answer.statusCode() != OK) {
+        NodeApi.Response answer = node.send("POST", "/v1/transfers", body);
+        while (answer.status() != OK) {
             if (System.nanoTime() - begin > PATIENCE.toNanos()) {
                 throw new IOException("a transfer has not succeeded in a minute: " + answer.body());
             }
             repeated.incrementAndGet();
             LockSupport.parkNanos(PAUSE_NANOS);
-            answer = send("POST", "/v1/transfers", body);
+            answer = node.send("POST", "/v1/transfers", body);
         }
         longestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
         moved.incrementAndGet();
     }
 
-    private void print(int clients) throws IOException, InterruptedException {
+    private void print(int clients) throws IOException {
         long paid = 0;
         long received = 0;
         for (int client = 0; client < clients; client++) {
@@ -134,25 +130,15 @@ public final class OutageMain {
         System.out.println("open=" + read("/v1/audit/in-transit").getLong("total"));
     }
 
-    private long posted(String account) throws IOException, InterruptedException {
+    private long posted(String account) throws IOException {
         return new BigDecimal(read("/v1/accounts/" + account).getString("posted")).longValueExact();
     }
 
-    private JsonObject read(String path) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send("GET", path, "");
-        if (answer.statusCode() != OK) {
+    private JsonObject read(String path) throws IOException {
+        NodeApi.Response answer = node.get(path);
+        if (answer.status() != OK) {
             throw new IOException(path + " cannot be read: " + answer.body());
         }
-        return new JsonObject(answer.body());
-    }
-
-    private HttpResponse<String> send(String method, String path, String body)
-            throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .timeout(PATIENCE)
-                .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return http.send(request, HttpResponse.BodyHandlers.ofString());
+        return answer.json();
     }
 }

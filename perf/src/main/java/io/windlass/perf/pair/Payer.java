@@ -7,8 +7,8 @@ import java.io.Closeable;
  * memory, and loses them when it dies.
  */
 abstract class Payer implements Closeable {
-    private final Side from;
-    private final Side to;
+    final Side from;
+    final Side to;
 
     Payer(Side from, Side to) {
         this.from = from;
@@ -22,14 +22,11 @@ abstract class Payer implements Closeable {
      * @param id of the transfer, another one for each
      */
     final boolean pay(String id, int payer, int receiver) {
-        return from.isReady() && to.isReady() && pay(from, to, new Order(id, payer, receiver));
+        return from.isReady() && to.isReady() && transfer(id, payer, receiver);
     }
 
-    /** A payment to make. */
-    record Order(String id, int payer, int receiver) {}
-
     /** Both sides are there, or were a moment ago. */
-    abstract boolean pay(Side from, Side to, Order order);
+    abstract boolean transfer(String id, int payer, int receiver);
 
     @Override
     public final void close() {

@@ -1,10 +1,9 @@
 package io.windlass.perf.pair;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A PostgreSQL, by simple queries of its protocol (version 3.0). */
@@ -19,26 +18,26 @@ final class PostgresSide extends Side {
     @Override
     void greet(OutputStream out, DataInputStream in) throws IOException {
         byte[] who = WHO.getBytes(StandardCharsets.US_ASCII);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream message = new DataOutputStream(bytes);
-        message.writeInt(2 * Integer.BYTES + who.length);
-        message.writeInt(VERSION);
-        message.write(who);
-        out.write(bytes.toByteArray());
+        int length = 2 * Integer.BYTES + who.length;
+        out.write(ByteBuffer.allocate(length)
+                .putInt(length)
+                .putInt(VERSION)
+                .put(who)
+                .array());
         if (!read(in)) {
             throw new IOException("PostgreSQL is not ready");
         }
     }
 
     @Override
-    byte[] bytes(String command) throws IOException {
+    byte[] bytes(String command) {
         byte[] text = (command + "\0").getBytes(StandardCharsets.US_ASCII);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        DataOutputStream message = new DataOutputStream(bytes);
-        message.write('Q');
-        message.writeInt(Integer.BYTES + text.length);
-        message.write(text);
-        return bytes.toByteArray();
+        int length = Integer.BYTES + text.length;
+        return ByteBuffer.allocate(1 + length)
+                .put((byte) 'Q')
+                .putInt(length)
+                .put(text)
+                .array();
     }
 
     /** Reads up to the message that says that the next query may come. */

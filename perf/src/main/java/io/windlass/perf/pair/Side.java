@@ -32,7 +32,7 @@ abstract class Side implements Closeable {
     abstract void greet(OutputStream out, DataInputStream in) throws IOException;
 
     /** A command as the store reads it. */
-    abstract byte[] bytes(String command) throws IOException;
+    abstract byte[] bytes(String command);
 
     /** Reads an answer; whether it is no error. */
     abstract boolean read(DataInputStream in) throws IOException;
@@ -51,8 +51,8 @@ abstract class Side implements Closeable {
                 close();
             }
         }
-        tellOwed();
-        hearOwed();
+        sendPending();
+        awaitPending();
         return isOpen;
     }
 
@@ -83,12 +83,12 @@ abstract class Side implements Closeable {
     }
 
     /** Sends the owed commands. */
-    final void tellOwed() {
+    final void sendPending() {
         owed.forEach(this::send);
     }
 
     /** Waits for the answers to that. A refusal is one too: there was nothing to do any more. */
-    final void hearOwed() {
+    final void awaitPending() {
         while (!owed.isEmpty()) {
             isDone();
             if (!isOpen) {

@@ -7,16 +7,16 @@ final class TwoCounters extends Payer {
     }
 
     @Override
-    boolean pay(Side from, Side to, Order order) {
-        from.send("INCRBY a:" + order.payer() + " -1");
+    boolean transfer(String id, int payer, int receiver) {
+        from.send("INCRBY a:" + payer + " -1");
         if (!from.isDone()) {
             return false;
         }
-        to.send("INCRBY a:" + order.receiver() + " 1");
+        to.send("INCRBY a:" + receiver + " 1");
         boolean isGiven = to.isDone();
         if (!isGiven) {
             // The other one may have given it all the same: nobody can say.
-            from.owe("INCRBY a:" + order.payer() + " 1");
+            from.owe("INCRBY a:" + payer + " 1");
         }
         return isGiven;
     }

@@ -13,20 +13,20 @@ final class TwoPhases extends Payer {
     }
 
     @Override
-    boolean pay(Side from, Side to, Order order) {
-        from.send(PREPARE.formatted("-", order.payer(), order.id()));
-        to.send(PREPARE.formatted("+", order.receiver(), order.id()));
+    boolean transfer(String id, int payer, int receiver) {
+        from.send(PREPARE.formatted("-", payer, id));
+        to.send(PREPARE.formatted("+", receiver, id));
         boolean hasFirst = from.isDone();
         boolean hasSecond = to.isDone();
         boolean isPrepared = hasFirst && hasSecond;
 
-        String decision = (isPrepared ? "commit" : "rollback") + " prepared '" + order.id() + "'";
+        String decision = (isPrepared ? "commit" : "rollback") + " prepared '" + id + "'";
         from.owe(decision);
         to.owe(decision);
-        from.tellOwed();
-        to.tellOwed();
-        from.hearOwed();
-        to.hearOwed();
+        from.sendPending();
+        to.sendPending();
+        from.awaitPending();
+        to.awaitPending();
         return isPrepared;
     }
 }

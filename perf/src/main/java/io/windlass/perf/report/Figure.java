@@ -1,8 +1,6 @@
 package io.windlass.perf.report;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.windlass.edge.http.pages.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,20 +36,18 @@ record Figure(String table, String part, String title, String key, String peer, 
     private static List<Figure> read() {
         List<Figure> figures = new ArrayList<>();
         String table = "";
-        try (InputStream file = Figure.class.getResourceAsStream("/figures.txt")) {
-            for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList()) {
-                if (line.startsWith("[")) {
-                    table = line.substring(1, line.length() - 1);
-                } else if (!line.isEmpty() && !line.startsWith("#")) {
-                    String[] cell = (line + " | ").split(" \\| ", -1);
-                    figures.add(new Figure(table, cell[0], cell[1], cell[2], cell[3], cell[4], cell[5]));
-                }
+
+        for (String line : new String(Resources.read("/figures.txt"), StandardCharsets.UTF_8)
+                .lines()
+                .toList()) {
+            if (line.startsWith("[")) {
+                table = line.substring(1, line.length() - 1);
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                String[] cell = (line + " | ").split(" \\| ", -1);
+                figures.add(new Figure(table, cell[0], cell[1], cell[2], cell[3], cell[4], cell[5]));
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
+
         return List.copyOf(figures);
     }
 }

@@ -1,33 +1,39 @@
 package io.windlass.perf.stage;
 
-import io.windlass.base.check.Invariant;
-import io.windlass.base.wire.Sink;
 import io.windlass.edge.json.JsonReader;
 import io.windlass.edge.json.JsonWriter;
+import io.windlass.edge.request.RequestReader;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Principal;
+import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Published;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Tables;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Runs a feature on its tables without log or loops, exposing each step of handling a command. */
-final class BareFeature<S> {
+final class BareFeature<S> implements Published {
+    private static final Principal CALLER = Principal.unrestricted(Principal.Kind.NODE, 0);
     private static final int PARTITION = 1;
 
     private final Feature<S> feature;
     private final Tables tables;
     private final S decided;
     private final S committed;
+    private final Map<Integer, RequestReader> readers = new HashMap<>();
     private long sequence;
 
-    private BareFeature(Feature<S> feature) {
+    BareFeature(Feature<S> feature) {
         this.feature = feature;
         this.tables = new Tables(feature.tables());
         this.decided = feature.state(tables.decided());
@@ -36,12 +42,8 @@ final class BareFeature<S> {
         commit();
     }
 
-    static <S> BareFeature<S> of(Feature<S> feature) {
-        return new BareFeature<>(feature);
-    }
-
     /** Parses and decides a request, and commits its events. */
-    void post(String method, String path, String body, Map<String, String> inPath) {
+    void post(String method, String path, String body, List<String> inPath) {
         run(command(method, path, members(body), inPath));
         commit();
     }
@@ -52,16 +54,18 @@ final class BareFeature<S> {
     }
 
     /** Converts the members of a request body to a command. */
-    Command<S> command(String method, String path, Map<String, Object> members, Map<String, String> inPath) {
+    Command<S> command(String method, String path, Map<String, Object> members, List<String> inPath) {
         for (Endpoint<S> endpoint : feature.endpoints()) {
             if (endpoint.path().equals(path) && endpoint.method().name().equals(method)) {
-                FieldValues values = FieldValues.of(endpoint.fields(), members, inPath, feature.shared(committed));
+                RequestReader reader =
+                        readers.computeIfAbsent(endpoint.number(), any -> new RequestReader(endpoint, this));
                 Verb.Submit<S> submit = (Verb.Submit<S>) endpoint.verb();
-                Read<Verb.Intent<S>> read = submit.reader().read(values);
+                Read<Verb.Intent<S>> read =
+                        reader.read(CALLER, inPath, "", members).then(submit.reader()::read);
                 return ((Read.Good<Verb.Intent<S>>) read).value().command();
             }
         }
-        throw new Invariant("there is no endpoint " + method + " " + path);
+        throw new IllegalArgumentException("there is no endpoint " + method + " " + path);
     }
 
     Outcome<S> decide(Command<S> command) {
@@ -71,12 +75,6 @@ final class BareFeature<S> {
     /** The only event that a command leads to. */
     Event<S> event(Command<S> command) {
         return ((Outcome.Logged<S>) decide(command)).events().get(0);
-    }
-
-    int encode(Event<S> event, Sink sink) {
-        sink.clear();
-        event.write(sink);
-        return sink.length();
     }
 
     /** The bytes of the answer to an event. */
@@ -99,5 +97,10 @@ final class BareFeature<S> {
 
     private Moment next() {
         return new Moment(PARTITION, sequence + 1, sequence + 1);
+    }
+
+    @Override
+    public <T extends SharedTable> T shared(Class<T> type) {
+        return type.cast(feature.shared(committed));
     }
 }

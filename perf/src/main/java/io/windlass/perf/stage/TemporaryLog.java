@@ -1,5 +1,6 @@
 package io.windlass.perf.stage;
 
+import io.windlass.edge.disk.Directories;
 import io.windlass.edge.disk.FileDisk;
 import io.windlass.kernel.log.LogEnd;
 import io.windlass.kernel.log.LogFrameHeader;
@@ -9,9 +10,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** A log in a directory of its own below the temporary one, removed at the end. */
 final class TemporaryLog implements Closeable {
@@ -43,11 +41,6 @@ final class TemporaryLog implements Closeable {
     public void close() throws IOException {
         log.close();
         disk.close();
-        try (Stream<Path> all = Files.walk(directory)) {
-            List<Path> files = all.sorted(Comparator.reverseOrder()).toList();
-            for (Path file : files) {
-                Files.delete(file);
-            }
-        }
+        Directories.delete(directory);
     }
 }

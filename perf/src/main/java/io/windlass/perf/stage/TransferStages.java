@@ -5,6 +5,8 @@ import io.windlass.edge.json.JsonReader;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
+import io.windlass.perf.bench.load.BenchAccounts;
+import io.windlass.perf.bench.load.JsonTransfers;
 import io.windlass.server.systems.Features;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -33,7 +35,8 @@ public class TransferStages {
     public int accounts;
 
     private final Sink sink = new Sink(1 << 10);
-    private SampleTransfers samples;
+    private BenchAccounts names;
+    private JsonTransfers samples;
     private byte[] body;
     private Map<String, Object> members;
     private Prepared<?> prepared;
@@ -51,7 +54,9 @@ public class TransferStages {
         }
 
         int encode(int at, Sink sink) {
-            return ledger.encode(events.get(at), sink);
+            sink.clear();
+            events.get(at).write(sink);
+            return sink.length();
         }
 
         Object reply(int at) {
@@ -59,14 +64,15 @@ public class TransferStages {
         }
 
         Object read(Map<String, Object> members) {
-            return ledger.command("POST", PATH, members, Map.of());
+            return ledger.command("POST", PATH, members, List.of());
         }
     }
 
     /** Opens accounts and makes transfers. */
     @Setup
     public void prepare() {
-        samples = new SampleTransfers(accounts);
+        names = BenchAccounts.unopened(accounts);
+        samples = new JsonTransfers(names);
         prepared = prepare(Features.all().get(0));
         String transfer = samples.next();
         body = transfer.getBytes(StandardCharsets.ISO_8859_1);
@@ -74,25 +80,25 @@ public class TransferStages {
     }
 
     private <S> Prepared<S> prepare(Feature<S> feature) {
-        BareFeature<S> ledger = BareFeature.of(feature);
+        BareFeature<S> ledger = new BareFeature<>(feature);
         for (int i = 0; i < accounts; i++) {
             // External accounts need no money first.
             ledger.post(
                     "PUT",
                     "/v1/accounts/{account_id}",
                     "{\"currency\":\"USD\",\"kind\":\"external\"}",
-                    Map.of("account_id", SampleTransfers.account(i)));
+                    List.of(names.customer(i)));
         }
         List<Command<S>> commands = new ArrayList<>();
         List<Event<S>> events = new ArrayList<>();
         for (int i = 0; i < TRANSFERS; i++) {
-            Command<S> command = ledger.command("POST", PATH, BareFeature.members(samples.next()), Map.of());
+            Command<S> command = ledger.command("POST", PATH, BareFeature.members(samples.next()), List.of());
             commands.add(command);
             events.add(ledger.event(command));
         }
         String again = samples.next();
-        ledger.post("POST", PATH, again, Map.of());
-        Command<S> repeated = ledger.command("POST", PATH, BareFeature.members(again), Map.of());
+        ledger.post("POST", PATH, again, List.of());
+        Command<S> repeated = ledger.command("POST", PATH, BareFeature.members(again), List.of());
         return new Prepared<>(ledger, commands, events, repeated);
     }
 

@@ -16,10 +16,6 @@ public final class BenchAccounts {
     private final List<String> houses = new ArrayList<>();
     private final int[] places;
 
-    public BenchAccounts(String run, int count, int partitions) {
-        this(run, count, partitions, 0);
-    }
-
     BenchAccounts(String run, int count, int partitions, int tenant) {
         this.tenant = tenant;
         this.partitions = partitions;
@@ -65,5 +61,10 @@ public final class BenchAccounts {
 
     private int partition(String id) {
         return Slots.partitionIndex(Slots.of(tenant, id), partitions);
+    }
+
+    /** Names of the usual length for a benchmark without a node. */
+    public static BenchAccounts unopened(int count) {
+        return new BenchAccounts("00000000", count, 1, 0);
     }
 }

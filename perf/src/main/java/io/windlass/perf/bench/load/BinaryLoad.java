@@ -1,60 +1,39 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Vertx;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.client.Account;
 import io.windlass.edge.client.Client;
-import io.windlass.edge.client.ClientOptions;
 import java.util.List;
 
 /**
  * Sends transfers over the binary protocol, either as packed frames or as single transfers that the
  * client batches.
  */
-public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
+public final class BinaryLoad extends Clients {
     private static final long SMALL = 1;
 
-    private final Clients clients;
     private final Pairs pairs;
     private final Ids ids;
     private final int batch;
-    private boolean usesTcc;
+    private final boolean usesTcc;
     private Account[] accounts = {};
     private long[] handles = {};
 
-    /** Creates a load with {@code batch} transfers per frame; 1 sends single transfers. */
-    public BinaryLoad(Vertx vertx, Pairs pairs, Ids ids, int batch) {
-        this.clients = new Clients(vertx);
-        this.pairs = pairs;
-        this.ids = ids;
-        this.batch = batch;
-    }
-
-    /** Makes packed transfers use TC/C when they cross partitions. */
-    public void useTcc() {
-        usesTcc = true;
-    }
-
     /**
-     * Opens the connections and resolves the account handles; blocks. {@code inFlight} limits the
-     * concurrent requests per connection.
+     * Connects to the node of the accounts.
+     *
+     * @param batch transfers in a frame; 1 sends single ones, which the client gathers
      */
-    public void connect(ClientOptions target, int connections, int inFlight, List<String> customers) {
-        clients.connect(
-                target,
+    public BinaryLoad(Funded funded, int batch, int connections, int inFlight) {
+        this.pairs = funded.pairs();
+        this.ids = funded.ids();
+        this.usesTcc = !funded.crossing().strategy().equals(Crossing.SAGA);
+        this.batch = batch;
+        connect(
+                funded.subject().binary(),
                 connections,
                 inFlight,
-                client -> client.accounts(customers).onSuccess(this::know));
-    }
-
-    /** Runs for {@code nanos}, then waits for the outstanding answers. */
-    public Tally run(RequestRate pace, long nanos) {
-        return clients.run(this, pace, nanos);
-    }
-
-    @Override
-    public boolean hasNext() {
-        return true;
+                client -> client.accounts(funded.accounts().customers()).onSuccess(this::know));
     }
 
     @Override
@@ -64,11 +43,6 @@ public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
         } else {
             sendOne(client, due);
         }
-    }
-
-    @Override
-    public void close() {
-        clients.close();
     }
 
     private void know(List<Account> resolved) {
@@ -88,11 +62,11 @@ public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
             long from = handles[pairs.from()];
             frame.add(ids.high(), ids.low(), from, handles[pairs.to()], SMALL, currency);
         }
-        clients.send(client, frame, due);
+        send(client, frame, due);
     }
 
     private void sendOne(Client client, long due) {
-        Drive<Client> drive = clients.drive();
+
         pairs.next();
         ids.next();
         client.transfer(ids.uuid(), accounts[pairs.from()], accounts[pairs.to()], SMALL)
@@ -103,7 +77,7 @@ public final class BinaryLoad implements Drive.Sender<Client>, AutoCloseable {
                         return;
                     }
                     if (drive.answered(due)) {
-                        clients.count(result.result().code());
+                        count(result.result().code());
                     }
                     drive.freeAtOnce(client);
                 });

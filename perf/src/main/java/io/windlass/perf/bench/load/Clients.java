@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.windlass.edge.binary.PackedFrame;
 import io.windlass.edge.binary.PackedReplies;
 import io.windlass.edge.client.BatchHandler;
@@ -16,21 +15,15 @@ import java.util.function.Function;
  * Binary protocol clients that send requests on schedule and count the results. Everything but
  * {@link #connect}, {@link #run} and {@link #close} happens on one event loop.
  */
-final class Clients implements AutoCloseable {
+public abstract class Clients implements Drive.Sender<Client>, Course, AutoCloseable {
     /** The lowest result code for a refusal by the rules. */
     private static final int REFUSED = 1_024;
 
     /** The lowest result code for a malformed command. */
     private static final int MALFORMED = 1_100;
 
-    private final Vertx vertx;
-    private final Drive<Client> drive;
+    final Drive<Client> drive = new Drive<>();
     private final List<Client> all = new ArrayList<>();
-
-    Clients(Vertx vertx) {
-        this.vertx = vertx;
-        this.drive = new Drive<>(vertx.getOrCreateContext());
-    }
 
     /**
      * Opens the connections, then fetches the data that the load needs. {@code inFlight} limits the
@@ -38,7 +31,7 @@ final class Clients implements AutoCloseable {
      */
     void connect(ClientOptions target, int connections, int inFlight, Function<Client, Future<?>> question) {
         ClientOptions options = target.withAgent("windlass-bench");
-        Waits.on(drive.onLoop(() -> {
+        Waits.on(Generator.onLoop(() -> {
             Future<?> connected = Future.succeededFuture();
             for (int i = 0; i < connections; i++) {
                 connected = connected.compose(one -> connectOne(options, inFlight));
@@ -48,13 +41,14 @@ final class Clients implements AutoCloseable {
     }
 
     /** Runs for {@code nanos}, then waits for the outstanding answers. */
-    Tally run(Drive.Sender<Client> sender, RequestRate pace, long nanos) {
-        return drive.run(sender, pace, nanos);
+    @Override
+    public Tally run(RequestRate pace, long nanos) {
+        return drive.run(this, pace, nanos);
     }
 
-    /** The clients that can send. */
-    Drive<Client> drive() {
-        return drive;
+    @Override
+    public boolean hasNext() {
+        return true;
     }
 
     /** Sends a frame; {@code due} is its scheduled time in nanoseconds. */
@@ -76,11 +70,12 @@ final class Clients implements AutoCloseable {
 
     @Override
     public void close() {
-        Waits.on(drive.onLoop(() -> Future.join(all.stream().map(Client::close).toList())));
+        Waits.on(Generator.onLoop(
+                () -> Future.join(all.stream().map(Client::close).toList())));
     }
 
     private Future<Client> connectOne(ClientOptions options, int inFlight) {
-        return Client.connect(vertx, options).onSuccess(client -> {
+        return Client.connect(Generator.VERTX, options).onSuccess(client -> {
             all.add(client);
             for (int i = 0; i < inFlight; i++) {
                 drive.add(client);

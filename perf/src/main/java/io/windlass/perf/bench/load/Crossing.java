@@ -8,7 +8,7 @@ package io.windlass.perf.bench.load;
  */
 public record Crossing(double share, String strategy) {
     public static final String SAGA = "saga";
-    static final Crossing NONE = new Crossing(0, SAGA);
+    public static final Crossing NONE = new Crossing(0, SAGA);
     private static final String TCC = "tcc";
 
     public Crossing {

@@ -1,11 +1,8 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * Sends each request at its scheduled time through a free sender. Everything but {@link #run}
@@ -16,7 +13,6 @@ import java.util.function.Supplier;
 final class Drive<L> {
     private static final long DRAIN_NANOS = 10_000_000_000L;
 
-    private final Context context;
     private final ArrayDeque<L> free = new ArrayDeque<>();
     private Run<L> current;
     private long sent;
@@ -37,10 +33,6 @@ final class Drive<L> {
     /** One period of load. */
     private record Run<L>(Sender<L> sender, RequestRate pace, Tally tally, long begin, long end, Promise<Void> done) {}
 
-    Drive(Context context) {
-        this.context = context;
-    }
-
     /** Makes a new or returning sender available. */
     void add(L line) {
         free.add(line);
@@ -50,28 +42,21 @@ final class Drive<L> {
     Tally run(Sender<L> sender, RequestRate pace, long nanos) {
         Tally tally = new Tally();
         long begin = System.nanoTime();
-        AtomicBoolean over = new AtomicBoolean();
-        Future<Void> done = onLoop(() -> {
+
+        Future<Void> done = Generator.onLoop(() -> {
             Promise<Void> promise = Promise.promise();
             current = new Run<>(sender, pace, tally, begin, begin + nanos, promise);
             sent = 0;
             pump();
             return promise.future();
         });
-        done.onComplete(ended -> over.set(true));
+
         if (pace.isOpen()) {
             long until = begin + nanos + DRAIN_NANOS;
-            Ticks.every(context, this::pump, () -> over.get() || System.nanoTime() >= until);
+            Ticks.every(this::pump, () -> done.isComplete() || System.nanoTime() >= until);
         }
         Waits.on(done);
         return tally;
-    }
-
-    /** Runs {@code action} on the event loop and returns its result. */
-    <T> Future<T> onLoop(Supplier<Future<T>> action) {
-        Promise<T> promise = Promise.promise();
-        context.runOnContext(nothing -> action.get().onComplete(promise));
-        return promise.future();
     }
 
     /** Records the answer to a request scheduled at {@code start}; true if its results count. */
@@ -103,10 +88,10 @@ final class Drive<L> {
     }
 
     /** Records requests that will get no answer because their connection closed. */
-    void lost(int requests, int operations) {
+    void lost(int requests) {
         open -= requests;
         if (current != null) {
-            current.tally().fail(operations);
+            current.tally().fail(requests);
             finishIfDone();
         }
     }

@@ -42,7 +42,7 @@ public final class EmptyServer {
     }
 
     /** Finds a free port: servers on several loops only share a port whose number is given. */
-    private static int freePort() {
+    static int freePort() {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
         } catch (IOException e) {

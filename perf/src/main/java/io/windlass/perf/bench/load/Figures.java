@@ -45,4 +45,14 @@ public final class Figures {
         values.forEach((key, value) -> out.println(key + "=" + value));
         out.flush();
     }
+
+    public Figures outcomes(Tally tally) {
+        return number("accepted", tally.accepted())
+                .number("rejected", tally.rejected())
+                .number("errors", tally.errors());
+    }
+
+    public Figures jdk() {
+        return text("jdk", Runtime.version().toString());
+    }
 }

@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Vertx;
-import java.util.Locale;
+import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -9,43 +8,72 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The opened and funded accounts of one run, and the generators that draw from them.
- *
- * @param accounts the account names
- * @param pairs draws payer and payee
- * @param transfers draws transfers as JSON
  */
-public record Funded(BenchAccounts accounts, Pairs pairs, JsonTransfers transfers) {
+public record Funded(Subject subject, BenchAccounts accounts, Pairs pairs, Ids ids, Crossing crossing) {
+    private static final int CONNECTIONS = 64;
+    private static final int IN_FLIGHT = 8;
+    private static final int BATCHES = 16;
+    private static final int BATCH = 1_000;
+
     /**
      * The accounts of earlier commands of {@code scripts/bench serial}, by target and number. A
      * node that has just opened new ones compiles that code while the next load is measured.
      */
     private static final Map<String, BenchAccounts> OPENED = new ConcurrentHashMap<>();
 
-    /** Opens and funds {@code count} customers on a node; blocks. */
-    public static Funded at(Subject subject, Vertx vertx, int count, String skew, String ids) {
-        return at(subject, vertx, count, skew, ids, Crossing.NONE);
-    }
-
     /** Opens and funds customers for a load with cross-partition transfers; blocks. */
-    public static Funded at(Subject subject, Vertx vertx, int count, String skew, String ids, Crossing crossing) {
+    public static Funded at(Subject subject, int count, Skew skew, Ids ids, Crossing crossing) {
         int partitions = subject.money().getInteger("partitions");
         int tenant = subject.tenant();
         Optional<String> key = subject.target().map(target -> target + " " + tenant + " " + count);
         Optional<BenchAccounts> known = key.map(OPENED::get);
         String run = Long.toHexString(new SplittableRandom().nextLong() | Long.MIN_VALUE);
         BenchAccounts opened = known.orElseGet(() -> new BenchAccounts(run.substring(8), count, partitions, tenant));
-        Skew drawn = Skew.valueOf(skew.toUpperCase(Locale.ROOT));
-        Pairs pairs = new Pairs(opened, drawn, crossing.shareOf(partitions));
-        JsonTransfers transfers = new JsonTransfers(opened, pairs, Ids.of(ids), crossing.strategy());
+
+        Pairs pairs = new Pairs(opened, skew, crossing.shareOf(partitions));
+        Funded funded = new Funded(subject, opened, pairs, ids, crossing);
         if (known.isEmpty()) {
-            Funding.run(vertx, subject, opened, transfers);
+            funded.openAndFund();
             key.ifPresent(one -> OPENED.put(one, opened));
         }
-        return new Funded(opened, pairs, transfers);
+        return funded;
     }
 
-    /** Uniform pairs of its accounts, of which {@code share} lie in two partitions. */
-    public Pairs crossing(double share) {
-        return new Pairs(accounts, Skew.UNIFORM, share);
+    /** Accounts for transfers within a partition, between uniformly drawn pairs and with random ids. */
+    public static Funded at(Subject subject, int count) {
+        return at(subject, count, Skew.UNIFORM, Ids.random(), Crossing.NONE);
+    }
+
+    /** The same accounts, with a share of the transfers between partitions. */
+    public Funded with(Crossing other) {
+        return new Funded(subject, accounts, new Pairs(accounts, Skew.UNIFORM, other.share()), ids, other);
+    }
+
+    public JsonTransfers transfers() {
+        return new JsonTransfers(accounts, pairs, ids, crossing.strategy());
+    }
+
+    private void openAndFund() {
+        int all = accounts.houses().size() + accounts.count();
+        long opened;
+        try (Load load = Load.connect(subject, CONNECTIONS, IN_FLIGHT)) {
+            opened = load.all(new NumberedScript(all, number -> opening((int) number)))
+                    .accepted();
+        }
+        JsonTransfers transfers = transfers();
+        try (Load load = Load.connect(subject, BATCHES, 1)) {
+            Script funding = new BatchScript(number -> transfers.funding((int) number), BATCH, accounts.count());
+            if (opened != all || load.all(funding).accepted() != accounts.count()) {
+                String hint = opened == 0 ? ": does the node need a key with read+write+operate?" : "";
+                throw new BenchException("not all accounts could be opened and funded" + hint);
+            }
+        }
+    }
+
+    private Buffer opening(int number) {
+        int houses = accounts.houses().size();
+        String account = number < houses ? accounts.houses().get(number) : accounts.customer(number - houses);
+        String kind = number < houses ? "external" : "customer";
+        return Http.request("PUT", "/v1/accounts/" + account, "{\"currency\":\"USD\",\"kind\":\"" + kind + "\"}");
     }
 }

@@ -13,14 +13,18 @@ public final class Ids {
     private static final long LOW_TIME_MASK = 0xFFFF;
 
     private final SplittableRandom random = new SplittableRandom();
-    private final boolean isTime;
-    private final boolean isText;
+    private final Kind kind;
     private long high;
     private long low;
 
-    private Ids(boolean isTime, boolean isText) {
-        this.isText = isText;
-        this.isTime = isTime;
+    private enum Kind {
+        RANDOM,
+        TIME,
+        TEXT
+    }
+
+    private Ids(Kind kind) {
+        this.kind = kind;
     }
 
     /**
@@ -29,22 +33,22 @@ public final class Ids {
      */
     public static Ids of(String kind) {
         return switch (kind.toLowerCase(Locale.ROOT)) {
-            case "random" -> new Ids(false, false);
-            case "time" -> new Ids(true, false);
-            case "text" -> new Ids(false, true);
+            case "random" -> new Ids(Kind.RANDOM);
+            case "time" -> new Ids(Kind.TIME);
+            case "text" -> new Ids(Kind.TEXT);
             default -> throw new BenchException("--ids is " + kind + "; see --help");
         };
     }
 
     public static Ids random() {
-        return new Ids(false, false);
+        return new Ids(Kind.RANDOM);
     }
 
     /** Generates the next id. */
     void next() {
         long drawn = random.nextLong();
-        long version = isTime ? TIME_VERSION : RANDOM_VERSION;
-        long time = isTime ? System.currentTimeMillis() << TIME_SHIFT : drawn & ~LOW_TIME_MASK;
+        long version = kind == Kind.TIME ? TIME_VERSION : RANDOM_VERSION;
+        long time = kind == Kind.TIME ? System.currentTimeMillis() << TIME_SHIFT : drawn & ~LOW_TIME_MASK;
         high = time | (drawn & LOW_TIME_MASK & ~VERSION_MASK) | version;
         low = (random.nextLong() >>> 2) | Long.MIN_VALUE;
     }
@@ -58,7 +62,7 @@ public final class Ids {
     }
 
     String text() {
-        return isText ? "order-" + Long.toHexString(low) : uuid().toString();
+        return kind == Kind.TEXT ? "order-" + Long.toHexString(low) : uuid().toString();
     }
 
     UUID uuid() {

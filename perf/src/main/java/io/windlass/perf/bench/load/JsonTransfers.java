@@ -10,8 +10,8 @@ public final class JsonTransfers {
     private final Ids ids;
     private final String rest;
 
-    public JsonTransfers(BenchAccounts accounts, Skew skew) {
-        this(accounts, new Pairs(accounts, skew), Ids.random(), Crossing.SAGA);
+    public JsonTransfers(BenchAccounts accounts) {
+        this(accounts, new Pairs(accounts, Skew.UNIFORM, 0), Ids.random(), Crossing.SAGA);
     }
 
     JsonTransfers(BenchAccounts accounts, Pairs pairs, Ids ids, String strategy) {

@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.SocketAddress;
 import java.util.ArrayList;
@@ -9,7 +8,7 @@ import java.util.List;
 
 /** HTTP connections that send one script after the other. */
 public final class Load implements HttpLine.Receiver, AutoCloseable {
-    private final Drive<HttpLine> drive;
+    private final Drive<HttpLine> drive = new Drive<>();
 
     /** Kept because Vert.x closes the connections of a client that nobody refers to. */
     private final NetClient client;
@@ -18,25 +17,17 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
     private final TargetCredentials credentials;
     private Script script;
 
-    private Load(Vertx vertx, TargetCredentials credentials) {
+    private Load(TargetCredentials credentials) {
         this.credentials = credentials;
-        this.drive = new Drive<>(vertx.getOrCreateContext());
-        this.client = vertx.createNetClient(credentials.socketOptions());
+
+        this.client = Generator.VERTX.createNetClient(credentials.socketOptions());
     }
 
     /** Opens the connections; {@code inFlight} limits the concurrent requests on each. */
-    public static Load connect(Vertx vertx, SocketAddress target, int connections, int inFlight) {
-        return new Load(vertx, new TargetCredentials()).open(target, connections, inFlight);
-    }
-
-    /** The same with the key and TLS of the subject. */
-    public static Load connect(Vertx vertx, Subject subject, int connections, int inFlight) {
-        return new Load(vertx, subject.credentials()).open(subject.address(), connections, inFlight);
-    }
-
-    private Load open(SocketAddress target, int connections, int inFlight) {
-        Waits.on(drive.onLoop(() -> connectAll(target, connections, inFlight)));
-        return this;
+    public static Load connect(Subject subject, int connections, int inFlight) {
+        Load load = new Load(subject.credentials());
+        Waits.on(Generator.onLoop(() -> load.connectAll(subject.address(), connections, inFlight)));
+        return load;
     }
 
     /** Runs a script until it ends. */
@@ -63,7 +54,7 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
 
     @Override
     public void close() {
-        Waits.on(drive.onLoop(() -> {
+        Waits.on(Generator.onLoop(() -> {
             lines.forEach(HttpLine::close);
             return Future.succeededFuture();
         }));
@@ -79,7 +70,7 @@ public final class Load implements HttpLine.Receiver, AutoCloseable {
 
     @Override
     public void lost(int unanswered) {
-        drive.lost(unanswered, unanswered);
+        drive.lost(unanswered);
     }
 
     private Future<Void> connectAll(SocketAddress target, int connections, int inFlight) {

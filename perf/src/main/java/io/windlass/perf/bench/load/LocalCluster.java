@@ -2,10 +2,6 @@ package io.windlass.perf.bench.load;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +20,13 @@ public final class LocalCluster implements AutoCloseable {
 
     private final Path directory;
     private final int base = Integer.parseInt(System.getenv().getOrDefault(BASE, USUAL_BASE));
-    private final HttpClient client = HttpClient.newHttpClient();
+    private final List<BenchClient> clients =
+            IntStream.range(base, base + NODES).mapToObj(BenchClient::local).toList();
 
     /** Prepares a cluster without starting it; all its files go into {@code directory}. */
     public LocalCluster(Path directory) {
         this.directory = directory;
-        Runtime.getRuntime().addShutdownHook(new Thread(this::killAll));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
     /** Runs {@code scripts/cluster}; throws with its output if it fails. */
@@ -57,11 +54,6 @@ public final class LocalCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, NODES).boxed().toList();
     }
 
-    /** The address of a path on a node, by HTTP. */
-    public URI address(int node, String path) {
-        return URI.create("http://127.0.0.1:" + (base + node - 1) + path);
-    }
-
     /**
      * Waits for a node that reports itself as the leader of partition 1. The other nodes may still
      * name a leader that has already handed over.
@@ -77,17 +69,12 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     private int leader(int node) {
-        try {
-            HttpRequest request =
-                    HttpRequest.newBuilder(address(node, "/v1/info")).build();
-            String body =
-                    client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-            JsonObject partition =
-                    new JsonObject(body).getJsonArray("partitions").getJsonObject(0);
-            return Integer.parseInt(partition.getString("leader", "0"));
-        } catch (IOException | InterruptedException e) {
-            throw new BenchException("node " + node + " does not answer", e);
-        }
+        JsonObject info = client(node).get("/v1/info").json();
+        return Integer.parseInt(info.getJsonArray("partitions").getJsonObject(0).getString("leader", "0"));
+    }
+
+    public BenchClient client(int node) {
+        return clients.get(node - 1);
     }
 
     /** Sends SIGKILL and returns at once, since the outage is timed from this moment. */
@@ -104,10 +91,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Stops all nodes. */
     @Override
     public void close() {
-        killAll();
-    }
 
-    private void killAll() {
         for (int node : nodes()) {
             if (Files.exists(directory.resolve(node + ".pid"))) {
                 kill(node);

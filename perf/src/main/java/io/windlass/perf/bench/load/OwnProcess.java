@@ -10,17 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A server in a child JVM with this JVM's class path and options; stopped on close. */
-public final class OwnProcess implements AutoCloseable {
+public record OwnProcess(ServerProcess process, Path logFile) implements AutoCloseable {
     /** The options file that this JVM was started with; set by the script. */
     private static final String OPTIONS = "windlass.options";
-
-    private final ServerProcess process;
-    private final Path log;
-
-    private OwnProcess(ServerProcess process, Path log) {
-        this.process = process;
-        this.log = log;
-    }
 
     /**
      * Starts a node with its data under {@code directory} and waits until it is ready.
@@ -92,9 +84,9 @@ public final class OwnProcess implements AutoCloseable {
     /** The text that it wrote to standard error. */
     public String log() {
         try {
-            return Files.readString(log);
+            return Files.readString(logFile);
         } catch (IOException e) {
-            throw new BenchException("cannot read " + log, e);
+            throw new BenchException("cannot read " + logFile, e);
         }
     }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ public final class OwnRedis implements AutoCloseable {
     /** Starts Redis with its files in {@code directory}. */
     public OwnRedis(Path directory) {
         try {
-            int port = freePort();
+            int port = EmptyServer.freePort();
             process = new ProcessBuilder(
                             "redis-server",
                             "--bind",
@@ -51,22 +50,16 @@ public final class OwnRedis implements AutoCloseable {
         }
     }
 
-    /** Pipelines commands and returns their replies: numbers, texts, and lists of them. */
-    public List<Object> ask(List<List<String>> commands) {
+    /** Sends a command, and returns its reply: a number, a text or a list of those. */
+    public Object ask(List<String> words) {
         try {
-            for (List<String> words : commands) {
-                write("*" + words.size());
-                for (String word : words) {
-                    write("$" + word.length());
-                    write(word);
-                }
+            write("*" + words.size());
+            for (String word : words) {
+                write("$" + word.length());
+                write(word);
             }
             out.flush();
-            List<Object> replies = new ArrayList<>();
-            for (int i = 0; i < commands.size(); i++) {
-                replies.add(read());
-            }
-            return replies;
+            return read();
         } catch (IOException e) {
             throw new BenchException("Redis does not answer", e);
         }
@@ -80,12 +73,6 @@ public final class OwnRedis implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return free.getLocalPort();
-        }
     }
 
     private static Socket connect(int port) throws IOException {

@@ -15,10 +15,6 @@ final class Pairs {
     private int from;
     private int to;
 
-    Pairs(BenchAccounts accounts, Skew skew) {
-        this(accounts, skew, 0);
-    }
-
     /** Creates a generator; {@code crossShare}, 0 to 1, is the share of cross-partition pairs. */
     Pairs(BenchAccounts accounts, Skew skew, double crossShare) {
         this.crossShare = crossShare;

@@ -1,9 +1,7 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Vertx;
 import io.windlass.edge.binary.ScoreFrame;
 import io.windlass.edge.client.Client;
-import io.windlass.edge.client.ClientOptions;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -11,10 +9,9 @@ import java.util.stream.IntStream;
  * Sends score changes in frames of the binary protocol: first one for each member, then for random
  * members.
  */
-public final class ScoreLoad implements Drive.Sender<Client>, AutoCloseable {
+public final class ScoreLoad extends Clients {
     private static final int CHANGE_MAX = 1_000_000;
 
-    private final Clients clients;
     private final Ids ids = Ids.random();
     private final SplittableRandom random = new SplittableRandom();
     private final String[] users;
@@ -23,29 +20,15 @@ public final class ScoreLoad implements Drive.Sender<Client>, AutoCloseable {
     private long leaderboard;
 
     /** Creates a load on {@code members} members with {@code batch} changes per frame. */
-    public ScoreLoad(Vertx vertx, int members, int batch) {
-        this.clients = new Clients(vertx);
+    public ScoreLoad(Subject subject, LoadOptions load, String id, int members, int batch) {
+
         this.users = IntStream.range(0, members).mapToObj(i -> "u" + i).toArray(String[]::new);
         this.batch = batch;
-    }
-
-    /** Opens the connections; blocks. {@code inFlight} limits the concurrent requests on each. */
-    public void connect(ClientOptions target, int connections, int inFlight, String id) {
-        clients.connect(
-                target,
-                connections,
-                inFlight,
+        connect(
+                subject.binary(),
+                load.connections,
+                load.inFlight,
                 client -> client.leaderboard(id).onSuccess(handle -> leaderboard = handle));
-    }
-
-    /** Runs for {@code nanos}, then waits for the outstanding answers. */
-    public Tally run(RequestRate pace, long nanos) {
-        return clients.run(this, pace, nanos);
-    }
-
-    @Override
-    public boolean hasNext() {
-        return true;
     }
 
     @Override
@@ -56,12 +39,7 @@ public final class ScoreLoad implements Drive.Sender<Client>, AutoCloseable {
             long change = random.nextInt(CHANGE_MAX);
             frame.addChange(ids.high(), ids.low(), leaderboard, nextUser(), change);
         }
-        clients.send(client, frame, due);
-    }
-
-    @Override
-    public void close() {
-        clients.close();
+        send(client, frame, due);
     }
 
     private String nextUser() {

@@ -1,9 +1,6 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
@@ -38,7 +35,6 @@ public final class Storm implements AutoCloseable {
     private static final int LOST = 0;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Context context;
     private final NetClient client;
     private final SocketAddress target;
     private final ArrayDeque<Slot> free = new ArrayDeque<>();
@@ -95,7 +91,7 @@ public final class Storm implements AutoCloseable {
 
         void send(Attempt next) {
             attempt = Optional.of(next);
-            line.send(Http.request("POST", SingleScript.PATH, next.body), next.due);
+            line.send(Http.request("POST", NumberedScript.TRANSFER_PATH, next.body), next.due);
         }
 
         @Override
@@ -117,18 +113,18 @@ public final class Storm implements AutoCloseable {
         }
     }
 
-    private Storm(Vertx vertx, SocketAddress target) {
-        this.context = vertx.getOrCreateContext();
-        this.client = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
+    private Storm(SocketAddress target) {
+
+        this.client = Generator.VERTX.createNetClient(new NetClientOptions().setTcpNoDelay(true));
         this.target = target;
     }
 
     /** Opens the connections. */
-    public static Storm connect(Vertx vertx, SocketAddress target, int connections) {
-        Storm storm = new Storm(vertx, target);
+    public static Storm connect(SocketAddress target, int connections) {
+        Storm storm = new Storm(target);
         // Connect gradually: the server's accept queue is short.
         for (int i = 0; i < connections; i++) {
-            Waits.on(storm.onLoop(storm::open));
+            Waits.on(Generator.onLoop(storm::open));
         }
         return storm;
     }
@@ -137,7 +133,7 @@ public final class Storm implements AutoCloseable {
     public StormTally run(Plan plan, Supplier<String> bodies) {
         StormTally tally = new StormTally();
         AtomicBoolean over = new AtomicBoolean();
-        Waits.on(onLoop(() -> {
+        Waits.on(Generator.onLoop(() -> {
             long begin = System.nanoTime();
             Returns returns = new Returns(TRIES, begin);
             current = new Run(plan, bodies, tally, returns, begin);
@@ -146,23 +142,17 @@ public final class Storm implements AutoCloseable {
             retries.clear();
             return Future.succeededFuture();
         }));
-        Ticks.every(context, () -> over.set(!pump()), over::get);
+        Ticks.every(() -> over.set(!pump()), over::get);
         return tally;
     }
 
     @Override
     public void close() {
-        Waits.on(onLoop(() -> {
+        Waits.on(Generator.onLoop(() -> {
             isClosed = true;
             List.copyOf(slots).forEach(slot -> slot.line.close());
             return Future.succeededFuture();
         }));
-    }
-
-    private <T> Future<T> onLoop(Supplier<Future<T>> action) {
-        Promise<T> promise = Promise.promise();
-        context.runOnContext(nothing -> action.get().onComplete(promise));
-        return promise.future();
     }
 
     private Future<Void> open() {

@@ -3,9 +3,7 @@ package io.windlass.perf.bench.load;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.windlass.edge.client.ClientOptions;
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpResponse;
+import io.windlass.server.nodeapi.NodeApi;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,23 +23,31 @@ public final class Subject implements AutoCloseable {
     private final Optional<OwnProcess> own;
     private final List<SocketAddress> nodes;
     private final TargetCredentials credentials;
-    private final HttpClient client;
+    private final List<BenchClient> clients;
 
     private Subject(
             Supplier<Scratch> scratch, Optional<OwnProcess> own, String addresses, TargetCredentials credentials) {
         this.own = own;
         this.nodes = Stream.of(addresses.split(",", -1)).map(Subject::parse).toList();
         this.credentials = credentials;
-        this.client = credentials.httpClient();
+        this.clients = nodes.stream().map(credentials::client).toList();
         // Last, so that a wrong option leaves no directory behind.
         this.scratch = scratch.get();
     }
 
     /** The nodes at {@code host:port,...}, or a new one if the text is empty. */
     public static Subject at(String target, String... settings) {
-        return target.isEmpty()
-                ? own(directory -> OwnProcess.node(directory, List.of(), settings))
-                : running(target, new TargetCredentials());
+        return target.isEmpty() ? start(settings) : running(target, new TargetCredentials());
+    }
+
+    /** Starts a node with an empty directory. */
+    public static Subject start(String... settings) {
+        return own(directory -> OwnProcess.node(directory, List.of(), settings));
+    }
+
+    /** Starts a node in a directory that outlives it. */
+    public static Subject startIn(Path directory, String... settings) {
+        return own(scratch -> OwnProcess.node(directory, List.of(), settings));
     }
 
     /** Nodes after the first get no load, and count in {@link #cpuSeconds} and {@link #meters}. */
@@ -188,8 +194,8 @@ public final class Subject implements AutoCloseable {
     }
 
     private List<String> scrape() {
-        return nodes.stream()
-                .flatMap(node -> fetch(node, "/metrics").body().lines())
+        return clients.stream()
+                .flatMap(node -> node.get("/metrics").body().toString().lines())
                 .toList();
     }
 
@@ -200,11 +206,11 @@ public final class Subject implements AutoCloseable {
     }
 
     private JsonObject info() {
-        HttpResponse<String> answer = fetch(address(), "/v1/info");
-        if (answer.statusCode() != 200) {
+        NodeApi.Response answer = clients.get(0).get("/v1/info");
+        if (answer.status() != 200) {
             throw new BenchException("the node refuses GET /v1/info: " + answer.body());
         }
-        return new JsonObject(answer.body());
+        return answer.json();
     }
 
     private <T> Optional<T> process(SocketAddress at, LongFunction<T> question) {
@@ -214,17 +220,16 @@ public final class Subject implements AutoCloseable {
 
     /** The body of the answer to a GET. */
     public String get(String path) {
-        return fetch(address(), path).body();
+        return clients.get(0).get(path).body().toString();
     }
 
-    private HttpResponse<String> fetch(SocketAddress node, String path) {
-        try {
-            return client.send(credentials.get(node, path), HttpResponse.BodyHandlers.ofString());
-        } catch (IOException e) {
-            String protocol = credentials.hasTls() ? "HTTPS" : "plain HTTP";
-            throw new BenchException("nothing answers " + protocol + " at " + node + ": " + e, e);
-        } catch (InterruptedException e) {
-            throw new BenchException("interrupted", e);
-        }
+    /** Repeats a request until the node accepts it. */
+    public void send(String method, String path, String json) {
+        BenchClient.untilAccepted(clients.subList(0, 1), method, path, json);
+    }
+
+    /** The process of a node that the benchmark has started. */
+    public OwnProcess ownProcess() {
+        return own.orElseThrow();
     }
 }

@@ -5,20 +5,8 @@ import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
 import io.windlass.edge.client.ClientOptions;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import picocli.CommandLine.Option;
 
 /** The API key and the trust for TLS that a target needs; by default neither. */
@@ -66,32 +54,7 @@ public final class TargetCredentials {
         return authority.map(options::withTls).orElse(options);
     }
 
-    HttpRequest get(SocketAddress node, String path) {
-        URI address = URI.create((hasTls() ? "https://" : "http://") + node.host() + ":" + node.port() + path);
-        HttpRequest.Builder request = HttpRequest.newBuilder(address);
-        return (hasKey() ? request.header("Authorization", "Bearer " + key) : request).build();
-    }
-
-    HttpClient httpClient() {
-        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        authority.map(TargetCredentials::trusting).ifPresent(client::sslContext);
-        return client.build();
-    }
-
-    private static SSLContext trusting(Path file) {
-        try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                store.setCertificateEntry(Integer.toString(store.size()), one);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (IOException | GeneralSecurityException e) {
-            throw new BenchException("--cacert has to be a PEM file with certificates: " + e, e);
-        }
+    BenchClient client(SocketAddress node) {
+        return BenchClient.of(node.toString(), key, authority);
     }
 }

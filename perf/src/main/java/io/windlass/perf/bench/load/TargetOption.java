@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
-import io.vertx.core.Vertx;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
@@ -14,28 +13,23 @@ public final class TargetOption {
                     + " meters of further nodes, after commas, count too")
     private String target = "";
 
-    /** Measures the node, prints the figures and returns the exit code. */
-    public int measure(BiFunction<Vertx, Subject, Figures> measurement, String... settings) {
-        return measure(measurement, () -> Subject.at("", settings));
+    /** Measures the node and prints the figures. */
+    public void measure(Function<Subject, Figures> measurement, String... settings) {
+        measure(measurement, () -> Subject.start(settings));
     }
 
     /** Measures the target, or without one the server that {@code own} starts. */
-    public int measure(BiFunction<Vertx, Subject, Figures> measurement, Supplier<Subject> own) {
-        return measure(measurement, own, new TargetCredentials());
+    public void measure(Function<Subject, Figures> measurement, Supplier<Subject> own) {
+        measure(measurement, own, new TargetCredentials());
     }
 
     /** The same for a target that may need a key or TLS. */
-    public int measure(
-            BiFunction<Vertx, Subject, Figures> measurement, Supplier<Subject> own, TargetCredentials credentials) {
+    public void measure(Function<Subject, Figures> measurement, Supplier<Subject> own, TargetCredentials credentials) {
         if (target.isEmpty() && (credentials.hasKey() || credentials.hasTls())) {
             throw new BenchException("--key and --cacert need a --target");
         }
-        Vertx vertx = Generator.vertx();
         try (Subject subject = target.isEmpty() ? own.get() : Subject.running(target, credentials)) {
-            measurement.apply(vertx, subject).print(System.out);
-        } finally {
-            Waits.on(vertx.close());
+            measurement.apply(subject).print(System.out);
         }
-        return 0;
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.perf.bench.load;
 
 import io.netty.util.concurrent.ScheduledFuture;
-import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -18,8 +17,8 @@ final class Ticks {
     private Ticks() {}
 
     /** Runs {@code task} on {@code loop} every 200 µs until {@code isOver} holds; blocks. */
-    static void every(Context loop, Runnable task, BooleanSupplier isOver) {
-        ContextInternal context = (ContextInternal) loop;
+    static void every(Runnable task, BooleanSupplier isOver) {
+        ContextInternal context = (ContextInternal) Generator.LOOP;
         ScheduledFuture<?> ticks = context.nettyEventLoop()
                 .scheduleWithFixedDelay(() -> context.dispatch(task), 0, STEP_NANOS, TimeUnit.NANOSECONDS);
         while (!isOver.getAsBoolean()) {
