@@ -1,19 +1,16 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.CompositeFuture;
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.partition.Reply;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -25,49 +22,35 @@ import org.apache.kafka.common.requests.ApiError;
  * @param name gives the topic or group of an item, for which the key needs {@code queue:operate}
  * @param isDry whether the client only wants them checked
  */
-record AdminItems<T>(WireCall call, List<T> items, Function<T, String> name, boolean isDry) {
+record AdminItems<T>(WireCall call, Collection<T> items, Function<T, String> name, boolean isDry) {
     /**
-     * Runs the plan of each item.
+     * Runs the plan of each item; the results have the order of the items.
      *
      * @param plan may refuse its item with an {@link ApiException}
-     * @param then takes the errors in the order of the items
      */
-    <S> void run(Desk<S> desk, Function<T, Plan<S>> plan, Consumer<List<ApiError>> then) {
+    <S, R> Future<List<R>> run(Desk<S> desk, Function<T, Plan<S>> plan, BiFunction<T, ApiError, R> result) {
         Map<String, Long> uses = items.stream().collect(Collectors.groupingBy(name, Collectors.counting()));
-        List<ApiError> errors = new ArrayList<>(Collections.nCopies(items.size(), ApiError.NONE));
-        Map<Integer, Plan<S>> plans = new TreeMap<>();
-        for (int i = 0; i < items.size(); i++) {
+        List<Future<R>> results = new ArrayList<>();
+        for (T item : items) {
             try {
-                check(name.apply(items.get(i)), uses);
-                plans.put(i, plan.apply(items.get(i)));
+                check(name.apply(item), uses);
+                results.add(desk.run(plan.apply(item))
+                        .compose(answer ->
+                                isDry ? Future.succeededFuture(answer) : call.record(name.apply(item), answer))
+                        .map(answer -> result.apply(item, WireErrors.ofAdmin(answer))));
             } catch (ApiException refused) {
-                errors.set(i, ApiError.fromThrowable(refused));
+                results.add(Future.succeededFuture(result.apply(item, ApiError.fromThrowable(refused))));
             }
         }
-        desk.runAll(List.copyOf(plans.values()), replies -> {
-            Iterator<Reply> next = replies.iterator();
-            plans.keySet()
-                    .forEach(i -> errors.set(i, WireErrors.ofAdmin(next.next().answer())));
-            List<String> recorded = isDry
-                    ? List.of()
-                    : plans.keySet().stream().map(items::get).map(name).toList();
-            call.record(recorded, replies, () -> then.accept(errors));
-        });
+        return Future.all(results).map(CompositeFuture::list);
     }
 
     private void check(String named, Map<String, Long> uses) {
-        if (!call.principal().may(WireAccess.QUEUE, Scope.OPERATE, named)) {
+        if (!call.may(Scope.OPERATE, named)) {
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }
         if (uses.get(named) > 1) {
             throw Errors.INVALID_REQUEST.exception("the request names " + named + " twice");
         }
-    }
-
-    /** The result for each item. */
-    <R> List<R> results(List<ApiError> errors, BiFunction<T, ApiError, R> result) {
-        return IntStream.range(0, items.size())
-                .mapToObj(i -> result.apply(items.get(i), errors.get(i)))
-                .toList();
     }
 }

@@ -1,33 +1,27 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.Committed;
-import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
-import io.windlass.kernel.spi.queue.ReaderGroups.MemberId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
-import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
-import org.apache.kafka.common.message.OffsetDeleteResponseData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.OffsetCommitResponse;
+import org.apache.kafka.common.requests.OffsetDeleteResponse;
 
 /** Serves the requests that commit, fetch and delete the offsets of consumer groups. */
-final class CommitApis<S> {
-    private final Desk<S> desk;
-
-    CommitApis(Desk<S> desk) {
-        this.desk = desk;
-    }
+record CommitApis<S>(Desk<S> desk) {
 
     List<WireApi> all() {
         return List.of(
@@ -36,150 +30,104 @@ final class CommitApis<S> {
                 WireApi.of(ApiKeys.OFFSET_FETCH, 0, 7, Scope.READ, this::fetch));
     }
 
-    private void commit(WireCall call) {
-        OffsetCommitRequestData asked = call.data(OffsetCommitRequestData.class);
-        GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        MemberId member = new MemberId(group, asked.memberId(), asked.generationIdOrMemberEpoch());
+    private Future<ApiMessage> commit(WireCall call, OffsetCommitRequestData asked) {
+        var member = new ReaderGroups.MemberId(
+                GroupApis.id(call, asked.groupId()), asked.memberId(), asked.generationIdOrMemberEpoch());
         List<Committed> offsets = new ArrayList<>();
-        for (OffsetCommitRequestData.OffsetCommitRequestTopic topic : asked.topics()) {
-            for (OffsetCommitRequestData.OffsetCommitRequestPartition part : topic.partitions()) {
-                String note = part.committedMetadata() == null ? "" : part.committedMetadata();
-                offsets.add(new Committed(
-                        new Broker.NamedPartition(topic.name(), part.partitionIndex()), part.committedOffset(), note));
-            }
-        }
-        Told<ReaderGroups.Refusal> refused = new Told<>();
-        desk.run(desk.broker().commit(member, offsets, refused), reply -> {
-            Errors error = WireErrors.ofGroup(reply.answer());
-            // Clients expect this error when a non-member commits to a group with members.
-            Errors known = error == Errors.NON_EMPTY_GROUP ? Errors.UNKNOWN_MEMBER_ID : error;
-            call.attempt(() -> call.answer(committed(asked, errors(refused, known))));
-        });
-    }
-
-    /** The error of each partition: its own, or else that of the request. */
-    private static Function<Broker.NamedPartition, Short> errors(Told<ReaderGroups.Refusal> refused, Errors otherwise) {
-        Map<Broker.NamedPartition, Errors> errors = new HashMap<>();
-        refused.all().forEach(one -> errors.put(one.lane(), WireErrors.of(one.code())));
-        return lane -> errors.getOrDefault(lane, otherwise).code();
-    }
-
-    private static OffsetCommitResponseData committed(
-            OffsetCommitRequestData asked, Function<Broker.NamedPartition, Short> errors) {
-        var data = new OffsetCommitResponseData();
         for (var topic : asked.topics()) {
-            var result = new OffsetCommitResponseData.OffsetCommitResponseTopic().setName(topic.name());
             for (var part : topic.partitions()) {
-                short error = errors.apply(new Broker.NamedPartition(topic.name(), part.partitionIndex()));
-                result.partitions()
-                        .add(new OffsetCommitResponseData.OffsetCommitResponsePartition()
-                                .setPartitionIndex(part.partitionIndex())
-                                .setErrorCode(error));
+                offsets.add(
+                        offset(topic.name(), part.partitionIndex(), part.committedOffset(), part.committedMetadata()));
             }
-            data.topics().add(result);
         }
-        return data;
+        return desk.<ReaderGroups.Refusal>collect(refused -> desk.broker().commit(member, offsets, refused))
+                .map(refused -> {
+                    Errors error = WireErrors.ofGroup(refused.answer());
+                    // Clients expect this error when a non-member commits to a group with members.
+                    Errors known = error == Errors.NON_EMPTY_GROUP ? Errors.UNKNOWN_MEMBER_ID : error;
+                    var response = new OffsetCommitResponse.Builder();
+                    addErrors(
+                            offsets.stream().map(Committed::lane).toList(),
+                            refused.items(),
+                            known,
+                            response::addPartition);
+                    return response.build().data();
+                });
     }
 
-    private void delete(WireCall call) {
-        var asked = call.data(OffsetDeleteRequestData.class);
-        GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        List<Broker.NamedPartition> lanes = new ArrayList<>();
+    /** An offset of a request, whose metadata may be null. */
+    static Committed offset(String topic, int partition, long offset, String metadata) {
+        return new Committed(new NamedPartition(topic, partition), offset, metadata == null ? "" : metadata);
+    }
+
+    private interface PartitionErrors {
+        void add(String topic, int partition, Errors error);
+    }
+
+    /** Adds the error of each partition: its own, or else that of the request. */
+    private static void addErrors(
+            List<NamedPartition> partitions,
+            List<ReaderGroups.Refusal> refused,
+            Errors otherwise,
+            PartitionErrors response) {
+        Map<NamedPartition, Errors> errors = new HashMap<>();
+        refused.forEach(one -> errors.put(one.lane(), WireErrors.of(one.code())));
+        partitions.forEach(one -> response.add(one.topic(), one.partition(), errors.getOrDefault(one, otherwise)));
+    }
+
+    private Future<ApiMessage> delete(WireCall call, OffsetDeleteRequestData asked) {
+        var group = GroupApis.id(call, asked.groupId());
+        List<NamedPartition> partitions = new ArrayList<>();
         for (var topic : asked.topics()) {
-            topic.partitions()
-                    .forEach(part -> lanes.add(new Broker.NamedPartition(topic.name(), part.partitionIndex())));
+            topic.partitions().forEach(part -> partitions.add(new NamedPartition(topic.name(), part.partitionIndex())));
         }
-        Told<ReaderGroups.Refusal> refused = new Told<>();
-        desk.run(desk.broker().forget(group, lanes, refused), reply -> {
-            Errors error = WireErrors.ofGroup(reply.answer());
-            call.record(
-                    group.group(),
-                    reply,
-                    () -> call.answer(deleted(asked, errors(refused, error)).setErrorCode(error.code())));
-        });
-    }
-
-    private static OffsetDeleteResponseData deleted(
-            OffsetDeleteRequestData asked, Function<Broker.NamedPartition, Short> errors) {
-        var data = new OffsetDeleteResponseData();
-        for (var topic : asked.topics()) {
-            var result = new OffsetDeleteResponseData.OffsetDeleteResponseTopic().setName(topic.name());
-            for (var part : topic.partitions()) {
-                short error = errors.apply(new Broker.NamedPartition(topic.name(), part.partitionIndex()));
-                result.partitions()
-                        .add(new OffsetDeleteResponseData.OffsetDeleteResponsePartition()
-                                .setPartitionIndex(part.partitionIndex())
-                                .setErrorCode(error));
-            }
-            data.topics().add(result);
-        }
-        return data;
-    }
-
-    private void fetch(WireCall call) {
-        OffsetFetchRequestData asked = call.data(OffsetFetchRequestData.class);
-        GroupId group = new GroupId(call.tenant(), GroupApis.name(asked.groupId()));
-        List<Broker.NamedPartition> lanes = new ArrayList<>();
-        if (asked.topics() != null) {
-            asked.topics()
-                    .forEach(topic -> topic.partitionIndexes()
-                            .forEach(part -> lanes.add(new Broker.NamedPartition(topic.name(), part))));
-            if (lanes.isEmpty()) {
-                call.answer(new OffsetFetchResponseData());
-                return;
-            }
-        }
-        if (!asked.requireStable()) {
-            fetch(call, group, lanes, List.of());
-            return;
-        }
-        Told<Broker.NamedPartition> unstable = new Told<>();
-        desk.run(
-                desk.broker().transactions().unstable(group, lanes, unstable),
-                reply -> call.attempt(() -> {
-                    if (reply.isAccepted()) {
-                        fetch(call, group, lanes, unstable.all());
-                    } else {
-                        call.refuse(WireErrors.ofGroup(reply.answer()));
-                    }
-                }));
+        return desk.<ReaderGroups.Refusal>collect(refused -> desk.broker().forget(group, partitions, refused))
+                .compose(refused -> {
+                    Errors error = WireErrors.ofGroup(refused.answer());
+                    var response = new OffsetDeleteResponse.Builder();
+                    addErrors(partitions, refused.items(), error, response::addPartition);
+                    return call.record(group.group(), refused.answer())
+                            .map(response.build().data().setErrorCode(error.code()));
+                });
     }
 
     /**
-     * Reads the offsets after {@code unstable}, so that those of a transaction that has just ended
-     * are there.
+     * Reads the offsets after the unstable partitions, so that those of a transaction that has just ended are there.
      */
-    private void fetch(
-            WireCall call, GroupId group, List<Broker.NamedPartition> lanes, List<Broker.NamedPartition> unstable) {
-        Told<Committed> found = new Told<>();
-        desk.run(desk.broker().committed(group, lanes, found), reply -> {
-            Errors error = WireErrors.ofGroup(reply.answer());
-            call.attempt(() -> {
-                if (error == Errors.NONE) {
-                    call.answer(new OffsetFetchResponseData().setTopics(fetched(found.all(), unstable)));
-                } else {
-                    // The first version has no top-level error field.
-                    call.refuse(error);
-                }
-            });
-        });
+    private Future<ApiMessage> fetch(WireCall call, OffsetFetchRequestData asked) {
+        var group = GroupApis.id(call, asked.groupId());
+        List<NamedPartition> partitions = new ArrayList<>();
+        if (asked.topics() != null) {
+            for (var topic : asked.topics()) {
+                topic.partitionIndexes().forEach(part -> partitions.add(new NamedPartition(topic.name(), part)));
+            }
+            if (partitions.isEmpty()) {
+                return Future.succeededFuture(new OffsetFetchResponseData());
+            }
+        }
+        Future<List<NamedPartition>> unstable = asked.requireStable()
+                ? desk.read(
+                        found -> desk.broker().transactions().unstable(group, partitions, found), WireErrors::ofGroup)
+                : Future.succeededFuture(List.of());
+        return unstable.compose(known -> desk.<Committed>read(
+                        found -> desk.broker().committed(group, partitions, found), WireErrors::ofGroup))
+                .map(found -> fetched(found, unstable.result()));
     }
 
-    private static List<OffsetFetchResponseData.OffsetFetchResponseTopic> fetched(
-            List<Committed> found, List<Broker.NamedPartition> unstable) {
-        Map<String, List<OffsetFetchResponseData.OffsetFetchResponsePartition>> topics = new LinkedHashMap<>();
+    private static ApiMessage fetched(List<Committed> found, List<NamedPartition> unstable) {
+        Map<String, OffsetFetchResponseData.OffsetFetchResponseTopic> topics = new LinkedHashMap<>();
         for (Committed one : found) {
-            topics.computeIfAbsent(one.lane().topic(), none -> new ArrayList<>())
+            boolean isUnstable = unstable.contains(one.lane());
+            topics.computeIfAbsent(
+                            one.lane().topic(),
+                            name -> new OffsetFetchResponseData.OffsetFetchResponseTopic().setName(name))
+                    .partitions()
                     .add(new OffsetFetchResponseData.OffsetFetchResponsePartition()
                             .setPartitionIndex(one.lane().partition())
-                            .setErrorCode(unstable.contains(one.lane()) ? Errors.UNSTABLE_OFFSET_COMMIT.code() : 0)
-                            .setCommittedOffset(unstable.contains(one.lane()) ? -1 : one.offset())
+                            .setErrorCode(isUnstable ? Errors.UNSTABLE_OFFSET_COMMIT.code() : 0)
+                            .setCommittedOffset(isUnstable ? -1 : one.offset())
                             .setMetadata(one.note()));
         }
-        return topics.entrySet().stream()
-                .map(topic -> new OffsetFetchResponseData.OffsetFetchResponseTopic()
-                        .setName(topic.getKey())
-                        .setPartitions(topic.getValue()))
-                .toList();
+        return new OffsetFetchResponseData().setTopics(List.copyOf(topics.values()));
     }
 }

@@ -1,9 +1,9 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.spi.queue.TopicCatalog;
-import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
 import io.windlass.kernel.spi.queue.TopicCatalog.Operation;
 import java.util.List;
 import java.util.Map;
@@ -17,38 +17,35 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Serves the requests that show and change the settings of topics, and show those of brokers. */
-record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
+record ConfigApis<S>(Desk<S> desk) {
     /** The operations in the order of their numbers in the protocol. */
     private static final List<Operation> OPERATIONS =
             List.of(Operation.SET, Operation.DELETE, Operation.APPEND, Operation.SUBTRACT);
 
     /** The changes of one topic or broker; reading them may throw Kafka's errors. */
-    private record Resource(byte type, String name, Supplier<List<Edit>> edits) {}
+    private record Resource(byte type, String name, Supplier<List<TopicCatalog.Edit>> edits) {}
 
     List<WireApi> all() {
         return List.of(
                 WireApi.of(ApiKeys.DESCRIBE_CONFIGS, 0, 4, Scope.READ, this::describe),
                 WireApi.of(ApiKeys.ALTER_CONFIGS, 0, 2, Scope.OPERATE, this::replace),
-                WireApi.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, Scope.OPERATE, this::edit));
+                WireApi.of(ApiKeys.INCREMENTAL_ALTER_CONFIGS, 0, 1, Scope.OPERATE, this::alter));
     }
 
-    private void describe(WireCall call) {
-        var asked = call.data(DescribeConfigsRequestData.class);
-        List<String> names = asked.resources().stream()
+    private Future<ApiMessage> describe(WireCall call, DescribeConfigsRequestData asked) {
+        var names = asked.resources().stream()
                 .filter(one -> one.resourceType() == ConfigResource.Type.TOPIC.id())
-                .map(one -> one.resourceName())
-                .toList();
-        desk.withTopics(
-                call,
-                names,
-                topics -> call.answer(new DescribeConfigsResponseData()
+                .map(one -> one.resourceName());
+        return desk.topics(call, names.toList())
+                .map(topics -> new DescribeConfigsResponseData()
                         .setResults(asked.resources().stream()
                                 .map(one -> described(call, one, topics))
-                                .toList())));
+                                .toList()));
     }
 
     private DescribeConfigsResponseData.DescribeConfigsResult described(
@@ -61,14 +58,14 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
                 .setResourceName(name);
         List<ShownConfig> all = List.of();
         if (resource.resourceType() == ConfigResource.Type.TOPIC.id()) {
-            boolean isAllowed = WireAccess.maySee(call.principal(), name);
-            if (!isAllowed || !topics.containsKey(name)) {
-                Errors error = isAllowed ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TOPIC_AUTHORIZATION_FAILED;
+            if (!topics.containsKey(name)) {
+                Errors error =
+                        call.maySee(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.TOPIC_AUTHORIZATION_FAILED;
                 return result.setErrorCode(error.code()).setErrorMessage(error.message());
             }
             all = ShownConfig.ofTopic(desk.broker(), topics.get(name));
         } else if (resource.resourceType() == ConfigResource.Type.BROKER.id() && !name.isEmpty()) {
-            all = ShownConfig.ofBroker(desk.broker(), name, Replication.of(nodes, call));
+            all = ShownConfig.ofBroker(desk.broker(), name, new Replication(desk.reachable(call)));
         }
         List<String> wanted = resource.configurationKeys();
         return result.setConfigs(all.stream()
@@ -80,8 +77,7 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
     }
 
     /** As in Kafka, the settings that this request leaves out get their defaults. */
-    private void replace(WireCall call) {
-        var asked = call.data(AlterConfigsRequestData.class);
+    private Future<ApiMessage> replace(WireCall call, AlterConfigsRequestData asked) {
         List<Resource> resources = asked.resources().stream()
                 .map(one -> new Resource(
                         one.resourceType(),
@@ -89,15 +85,12 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
                         () -> one.configs().stream().map(ConfigApis::value).toList()))
                 .toList();
         var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
-        items.run(
-                desk,
-                one -> change(items, one, TopicCatalog.Mode.REPLACE),
-                errors -> call.answer(
-                        new AlterConfigsResponseData().setResponses(items.results(errors, ConfigApis::replaced))));
+        return items.run(desk, one -> change(items, one, TopicCatalog.Mode.REPLACE), ConfigApis::replaced)
+                .map(new AlterConfigsResponseData()::setResponses);
     }
 
-    private static Edit value(AlterConfigsRequestData.AlterableConfig config) {
-        return Edit.of(config.name(), Optional.ofNullable(config.value()));
+    private static TopicCatalog.Edit value(AlterConfigsRequestData.AlterableConfig config) {
+        return TopicCatalog.Edit.of(config.name(), Optional.ofNullable(config.value()));
     }
 
     private static AlterConfigsResponseData.AlterConfigsResourceResponse replaced(Resource one, ApiError error) {
@@ -108,8 +101,7 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
                 .setErrorMessage(error.message());
     }
 
-    private void edit(WireCall call) {
-        var asked = call.data(IncrementalAlterConfigsRequestData.class);
+    private Future<ApiMessage> alter(WireCall call, IncrementalAlterConfigsRequestData asked) {
         List<Resource> resources = asked.resources().stream()
                 .map(one -> new Resource(
                         one.resourceType(),
@@ -117,14 +109,11 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
                         () -> one.configs().stream().map(ConfigApis::edit).toList()))
                 .toList();
         var items = new AdminItems<>(call, resources, Resource::name, asked.validateOnly());
-        items.run(
-                desk,
-                one -> change(items, one, TopicCatalog.Mode.ALTER),
-                errors -> call.answer(new IncrementalAlterConfigsResponseData()
-                        .setResponses(items.results(errors, ConfigApis::edited))));
+        return items.run(desk, one -> change(items, one, TopicCatalog.Mode.ALTER), ConfigApis::edited)
+                .map(new IncrementalAlterConfigsResponseData()::setResponses);
     }
 
-    private static Edit edit(IncrementalAlterConfigsRequestData.AlterableConfig config) {
+    private static TopicCatalog.Edit edit(IncrementalAlterConfigsRequestData.AlterableConfig config) {
         int number = config.configOperation();
         if (number < 0 || number >= OPERATIONS.size()) {
             throw Errors.INVALID_REQUEST.exception("there is no operation " + number);
@@ -133,7 +122,7 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
         if (config.value() == null && operation != Operation.DELETE) {
             throw Errors.INVALID_REQUEST.exception(config.name() + " needs a value");
         }
-        return new Edit(config.name(), operation, operation == Operation.DELETE ? "" : config.value());
+        return new TopicCatalog.Edit(config.name(), operation, operation == Operation.DELETE ? "" : config.value());
     }
 
     private static IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse edited(
@@ -150,8 +139,8 @@ record ConfigApis<S>(Desk<S> desk, WireNodes nodes) {
             throw Errors.INVALID_REQUEST.exception(
                     "only topics can be changed: nodes have their settings in windlass.yaml");
         }
-        List<Edit> edits = resource.edits.get();
-        Replication.of(nodes, items.call()).check(edits);
+        List<TopicCatalog.Edit> edits = resource.edits.get();
+        new Replication(desk.reachable(items.call())).check(edits);
         return desk.broker()
                 .change(
                         items.call().tenant(),

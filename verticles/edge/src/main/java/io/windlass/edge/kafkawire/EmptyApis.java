@@ -6,6 +6,7 @@ import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClientQuotasResponseData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -17,25 +18,24 @@ final class EmptyApis {
 
     static List<WireApi> all() {
         return List.of(
-                WireApi.of(
-                        ApiKeys.DESCRIBE_ACLS, 0, 3, Scope.READ, call -> call.answer(new DescribeAclsResponseData())),
-                WireApi.of(ApiKeys.CREATE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
-                WireApi.of(ApiKeys.DELETE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
-                WireApi.of(
+                WireApi.local(ApiKeys.DESCRIBE_ACLS, 0, 3, Scope.READ, call -> new DescribeAclsResponseData()),
+                WireApi.local(ApiKeys.CREATE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
+                WireApi.local(ApiKeys.DELETE_ACLS, 0, 3, Scope.OPERATE, EmptyApis::refuseAcls),
+                WireApi.local(
                         ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                         0,
                         1,
                         Scope.READ,
-                        call -> call.answer(new DescribeClientQuotasResponseData())),
-                WireApi.of(
+                        call -> new DescribeClientQuotasResponseData()),
+                WireApi.local(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         0,
                         0,
                         Scope.READ,
-                        call -> call.answer(new ListPartitionReassignmentsResponseData())));
+                        call -> new ListPartitionReassignmentsResponseData()));
     }
 
-    private static void refuseAcls(WireCall call) {
+    private static ApiMessage refuseAcls(WireCall call) {
         throw Errors.SECURITY_DISABLED.exception("there are no ACLs: give the client an API key with grants");
     }
 }

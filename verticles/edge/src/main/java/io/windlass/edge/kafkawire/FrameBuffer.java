@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Cuts the bytes of a connection into requests: a length of 4 bytes, big-endian, and as many bytes.
@@ -23,17 +24,8 @@ final class FrameBuffer {
     private int size;
     private int count;
 
-    /** Thrown when a client announces an invalid request length. */
-    static final class BrokenException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        BrokenException(String why) {
-            super(why);
-        }
-    }
-
     /** Takes bytes up to the end of the next request, which is returned if it is complete. */
-    Optional<ByteBuffer> take(ByteBuf bytes) throws BrokenException {
+    Optional<ByteBuffer> take(ByteBuf bytes) {
         while (length.hasRemaining() && bytes.isReadable()) {
             length.put(bytes.readByte());
             if (!length.hasRemaining()) {
@@ -60,9 +52,10 @@ final class FrameBuffer {
         return Optional.of(request);
     }
 
-    private static int checked(int size) throws BrokenException {
+    private static int checked(int size) {
         if (size < 0 || size > BYTES_MAX) {
-            throw new BrokenException("a request of " + size + " bytes, at most " + BYTES_MAX + " are possible");
+            throw Errors.INVALID_REQUEST.exception(
+                    "a request of " + size + " bytes, at most " + BYTES_MAX + " are possible");
         }
         return size;
     }

@@ -1,5 +1,6 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.spi.queue.ReaderGroups;
 import io.windlass.kernel.spi.queue.ReaderGroups.GroupId;
@@ -14,20 +15,15 @@ import org.apache.kafka.common.message.DescribeGroupsResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.utils.Utils;
 
 /** Serves the requests that inspect and delete consumer groups. */
-final class GroupApis<S> {
+record GroupApis<S>(Desk<S> desk) {
     private static final int NAME_BYTES_MAX = 256;
 
     /** The group protocol from before Kafka 4. */
     private static final String TYPE = "classic";
-
-    private final Desk<S> desk;
-
-    GroupApis(Desk<S> desk) {
-        this.desk = desk;
-    }
 
     List<WireApi> all() {
         return List.of(
@@ -36,40 +32,25 @@ final class GroupApis<S> {
                 WireApi.of(ApiKeys.DELETE_GROUPS, 0, 2, Scope.OPERATE, this::delete));
     }
 
-    /** The name of a group as a client sends it, if it is a valid group name. */
-    static String name(String name) {
+    /** The group that a request names, if the name is valid. */
+    static GroupId id(WireCall call, String name) {
         boolean isName =
                 name != null && !name.isEmpty() && name.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES_MAX;
         if (!isName) {
             throw new InvalidGroupIdException("a group has a name of 1 to 256 bytes");
         }
-        return name;
+        return new GroupId(call.tenant(), name);
     }
 
-    private void describe(WireCall call) {
-        List<String> names = call.data(DescribeGroupsRequestData.class).groups().stream()
-                .distinct()
-                .toList();
-        Told<GroupState> found = new Told<>();
-        if (names.isEmpty()) {
-            call.answer(new DescribeGroupsResponseData());
-            return;
-        }
-        desk.run(desk.broker().groups(call.tenant(), names, found), reply -> {
-            Errors error = WireErrors.ofGroup(reply.answer());
-            call.attempt(() -> {
-                if (error == Errors.NONE) {
-                    call.answer(described(names, found.all()));
-                } else {
-                    call.refuse(error);
-                }
-            });
-        });
-    }
-
-    private static DescribeGroupsResponseData described(List<String> names, List<GroupState> found) {
-        return new DescribeGroupsResponseData()
-                .setGroups(names.stream().map(name -> described(name, found)).toList());
+    private Future<ApiMessage> describe(WireCall call, DescribeGroupsRequestData asked) {
+        List<String> names = asked.groups().stream().distinct().toList();
+        var data = new DescribeGroupsResponseData();
+        return names.isEmpty()
+                ? Future.succeededFuture(data)
+                : desk.groups(call, names)
+                        .map(found -> data.setGroups(names.stream()
+                                .map(name -> described(name, found))
+                                .toList()));
     }
 
     private static DescribeGroupsResponseData.DescribedGroup described(String name, List<GroupState> found) {
@@ -90,26 +71,19 @@ final class GroupApis<S> {
                 .setMemberId(member.id())
                 .setGroupInstanceId(ReaderGroups.instance(member.id()).orElse(null))
                 .setClientId(member.client())
-                .setMemberMetadata(MemberApis.bytes(member.metadata()))
-                .setMemberAssignment(MemberApis.bytes(member.assignment()));
+                .setMemberMetadata(Utils.toArray(member.metadata()))
+                .setMemberAssignment(Utils.toArray(member.assignment()));
     }
 
-    private void list(WireCall call) {
-        Told<GroupState> found = new Told<>();
-        desk.run(
-                desk.broker().groups(call.tenant(), List.of(), found),
-                reply -> call.attempt(() -> call.answer(new ListGroupsResponseData()
-                        .setErrorCode(WireErrors.ofGroup(reply.answer()).code())
-                        .setGroups(listed(call, found.all())))));
-    }
-
-    private static List<ListGroupsResponseData.ListedGroup> listed(WireCall call, List<GroupState> groups) {
-        var asked = call.data(ListGroupsRequestData.class);
-        return groups.stream()
-                .filter(group -> allows(asked.statesFilter(), group.phase()) && allows(asked.typesFilter(), TYPE))
-                .filter(group -> call.principal().may(WireAccess.QUEUE, Scope.READ, group.name()))
-                .map(GroupApis::listed)
-                .toList();
+    private Future<ApiMessage> list(WireCall call, ListGroupsRequestData asked) {
+        return desk.groups(call, List.of())
+                .map(groups -> groups.stream()
+                        .filter(group ->
+                                allows(asked.statesFilter(), group.phase()) && allows(asked.typesFilter(), TYPE))
+                        .filter(group -> call.may(Scope.READ, group.name()))
+                        .map(GroupApis::listed)
+                        .toList())
+                .map(new ListGroupsResponseData()::setGroups);
     }
 
     private static boolean allows(List<String> filter, String value) {
@@ -124,26 +98,17 @@ final class GroupApis<S> {
                 .setGroupState(group.phase());
     }
 
-    private void delete(WireCall call) {
-        DeleteGroupsResponseData.DeletableGroupResultCollection results =
-                new DeleteGroupsResponseData.DeletableGroupResultCollection();
-        delete(call, call.data(DeleteGroupsRequestData.class).groupsNames(), results);
+    private Future<ApiMessage> delete(WireCall call, DeleteGroupsRequestData asked) {
+        var data = new DeleteGroupsResponseData();
+        return Desk.inTurn(asked.groupsNames(), name -> deleteOne(call, name).map(data.results()::add))
+                .map(data);
     }
 
-    /** Deletes the named groups one after another. */
-    private void delete(
-            WireCall call, List<String> names, DeleteGroupsResponseData.DeletableGroupResultCollection results) {
-        if (names.isEmpty()) {
-            call.answer(new DeleteGroupsResponseData().setResults(results));
-            return;
-        }
-        String name = names.get(0);
-        desk.run(desk.broker().removeGroup(new GroupId(call.tenant(), name)), reply -> {
-            Errors error = WireErrors.ofGroup(reply.answer());
-            results.add(new DeleteGroupsResponseData.DeletableGroupResult()
-                    .setGroupId(name)
-                    .setErrorCode(error.code()));
-            call.record(name, reply, () -> delete(call, names.subList(1, names.size()), results));
-        });
+    private Future<DeleteGroupsResponseData.DeletableGroupResult> deleteOne(WireCall call, String name) {
+        return desk.run(desk.broker().removeGroup(new GroupId(call.tenant(), name)))
+                .compose(answer -> call.record(name, answer))
+                .map(answer -> new DeleteGroupsResponseData.DeletableGroupResult()
+                        .setGroupId(name)
+                        .setErrorCode(WireErrors.ofGroup(answer).code()));
     }
 }

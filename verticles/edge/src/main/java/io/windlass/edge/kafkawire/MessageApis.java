@@ -1,7 +1,6 @@
 package io.windlass.edge.kafkawire;
 
-import io.vertx.core.AsyncResult;
-import io.windlass.base.check.Invariant;
+import io.vertx.core.Future;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
@@ -12,12 +11,14 @@ import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.MemoryRecords;
 
 /** Serves the requests that produce and fetch record batches. */
@@ -36,7 +37,7 @@ final class MessageApis<S> {
 
     List<WireApi> all() {
         return List.of(
-                WireApi.of(ApiKeys.PRODUCE, 3, 9, Scope.WRITE, call -> produce(List.of(call))),
+                new WireApi(ApiKeys.PRODUCE, 3, 9, Optional.of(Scope.WRITE), call -> produce(List.of(call))),
                 WireApi.of(ApiKeys.FETCH, 4, 11, Scope.READ, this::fetch));
     }
 
@@ -54,23 +55,18 @@ final class MessageApis<S> {
             }
         }
         if (isCompressed) {
-            checks.run(batches).onComplete(checked -> WireCall.attempt(calls, () -> submit(calls, results(checked))));
+            checks.run(batches)
+                    .onSuccess(checked -> WireCall.attempt(calls, () -> submit(calls, checked)))
+                    .onFailure(why -> WireCall.fail(calls, why));
         } else {
             submit(calls, batches.stream().map(Supplier::get).toList());
         }
     }
 
-    private static <T> T results(AsyncResult<T> checked) {
-        if (checked.failed()) {
-            throw new Invariant("a batch could not be checked", checked.cause());
-        }
-        return checked.result();
-    }
-
     private void submit(List<WireCall> calls, List<Read<Verb.Intent<S>>> intents) {
         desk.submitAll(intents, replies -> {
             Iterator<Reply> next = replies.iterator();
-            calls.forEach(call -> call.attempt(() -> answer(call, next)));
+            calls.forEach(call -> WireCall.attempt(List.of(call), () -> answer(call, next)));
         });
     }
 
@@ -86,7 +82,7 @@ final class MessageApis<S> {
 
     private Supplier<Read<Verb.Intent<S>>> append(
             WireCall call, String topic, ProduceRequestData.PartitionProduceData part) {
-        if (!call.principal().may(WireAccess.QUEUE, Scope.WRITE, topic)) {
+        if (!call.may(Scope.WRITE, topic)) {
             return () -> Read.bad(Malformed.FORBIDDEN, "", "the key may not write to this topic");
         }
         if (!(part.records() instanceof MemoryRecords records) || part.index() < 0) {
@@ -98,28 +94,25 @@ final class MessageApis<S> {
     }
 
     private static ProduceResponseData produced(ProduceRequestData asked, Iterator<Reply> replies) {
-        ProduceResponseData.TopicProduceResponseCollection topics =
-                new ProduceResponseData.TopicProduceResponseCollection();
-        for (ProduceRequestData.TopicProduceData topic : asked.topicData()) {
-            List<ProduceResponseData.PartitionProduceResponse> parts = new ArrayList<>();
-            for (ProduceRequestData.PartitionProduceData part : topic.partitionData()) {
-                Reply reply = replies.next();
-                parts.add(new ProduceResponseData.PartitionProduceResponse()
-                        .setIndex(part.index())
-                        .setErrorCode(WireErrors.of(reply.answer()).code())
-                        .setBaseOffset(AnswerNumbers.of(reply.answer(), "offset"))
-                        .setLogAppendTimeMs(AnswerNumbers.of(reply.answer(), "append_time"))
-                        .setLogStartOffset(0));
+        var data = new ProduceResponseData();
+        for (var topic : asked.topicData()) {
+            var result = new ProduceResponseData.TopicProduceResponse().setName(topic.name());
+            for (var part : topic.partitionData()) {
+                var answer = replies.next().answer();
+                result.partitionResponses()
+                        .add(new ProduceResponseData.PartitionProduceResponse()
+                                .setIndex(part.index())
+                                .setErrorCode(WireErrors.of(answer).code())
+                                .setBaseOffset(AnswerNumbers.of(answer, "offset"))
+                                .setLogAppendTimeMs(AnswerNumbers.of(answer, "append_time"))
+                                .setLogStartOffset(0));
             }
-            topics.add(new ProduceResponseData.TopicProduceResponse()
-                    .setName(topic.name())
-                    .setPartitionResponses(parts));
+            data.responses().add(result);
         }
-        return new ProduceResponseData().setResponses(topics);
+        return data;
     }
 
-    private void fetch(WireCall call) {
-        FetchRequestData asked = call.data(FetchRequestData.class);
+    private Future<ApiMessage> fetch(WireCall call, FetchRequestData asked) {
         List<Broker.Wanted> wanted = new ArrayList<>();
         for (FetchRequestData.FetchTopic topic : asked.topics()) {
             for (FetchRequestData.FetchPartition part : topic.partitions()) {
@@ -136,23 +129,15 @@ final class MessageApis<S> {
                 Math.min(asked.maxBytes(), BYTES_MAX),
                 wait.nanos(waitMillis * NANOS_PER_MILLI, System.nanoTime()),
                 asked.isolationLevel() != 0);
-        Told<Broker.Found> found = new Told<>();
-        desk.run(
-                desk.broker()
-                        .fetch(
-                                call.tenant(),
-                                wanted,
-                                limits,
-                                call.session().leases().begin(),
-                                found),
-                reply -> call.ifAccepted(reply, () -> answerFetch(call, found.all())));
-    }
-
-    private static void answerFetch(WireCall call, List<Broker.Found> found) {
-        if (found.stream().anyMatch(Broker.Found::hasMore)) {
-            call.session().fetchWait().sawBacklog(System.nanoTime());
-        }
-        call.answer(fetched(call.data(FetchRequestData.class), found));
+        var lease = call.session().leases().begin();
+        return desk.<Broker.Found>read(
+                        found -> desk.broker().fetch(call.tenant(), wanted, limits, lease, found), WireErrors::of)
+                .map(found -> {
+                    if (found.stream().anyMatch(Broker.Found::hasMore)) {
+                        wait.sawBacklog(System.nanoTime());
+                    }
+                    return fetched(asked, found);
+                });
     }
 
     private static FetchResponseData fetched(FetchRequestData asked, List<Broker.Found> found) {

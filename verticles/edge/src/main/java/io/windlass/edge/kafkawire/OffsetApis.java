@@ -1,12 +1,12 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
@@ -15,14 +15,10 @@ import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 
 /** Finds offsets. */
-final class OffsetApis<S> {
-    private final Desk<S> desk;
-
-    OffsetApis(Desk<S> desk) {
-        this.desk = desk;
-    }
+record OffsetApis<S>(Desk<S> desk) {
 
     List<WireApi> all() {
         return List.of(
@@ -30,8 +26,7 @@ final class OffsetApis<S> {
                 WireApi.of(ApiKeys.OFFSET_FOR_LEADER_EPOCH, 0, 4, Scope.READ, this::ends));
     }
 
-    private void list(WireCall call) {
-        ListOffsetsRequestData asked = call.data(ListOffsetsRequestData.class);
+    private Future<ApiMessage> list(WireCall call, ListOffsetsRequestData asked) {
         List<Broker.TimedOffset> wanted = new ArrayList<>();
         boolean isOldest = call.version() == 0;
         for (var topic : asked.topics()) {
@@ -42,12 +37,11 @@ final class OffsetApis<S> {
                 }
             }
         }
-        find(call, wanted, found -> {
-            var topics = asked.topics().stream()
-                    .map(topic -> listed(topic, found, isOldest))
-                    .toList();
-            call.answer(new ListOffsetsResponseData().setTopics(topics));
-        });
+        return find(call, wanted)
+                .map(found -> asked.topics().stream()
+                        .map(topic -> listed(topic, found, isOldest))
+                        .toList())
+                .map(new ListOffsetsResponseData()::setTopics);
     }
 
     private static long time(ListOffsetsRequestData asked, long timestamp) {
@@ -58,76 +52,57 @@ final class OffsetApis<S> {
         return new Broker.TimedOffset(new Broker.NamedPartition(topic, partition), time, 0, Optional.empty());
     }
 
-    private void find(WireCall call, List<Broker.TimedOffset> wanted, Consumer<Iterator<Broker.TimedOffset>> then) {
-        Told<Broker.TimedOffset> found = new Told<>();
-        desk.run(
-                desk.broker().offsets(call.tenant(), wanted, found),
-                reply -> call.ifAccepted(reply, () -> then.accept(found.all().iterator())));
+    private Future<Iterator<Broker.TimedOffset>> find(WireCall call, List<Broker.TimedOffset> wanted) {
+        return desk.<Broker.TimedOffset>read(
+                        found -> desk.broker().offsets(call.tenant(), wanted, found), WireErrors::of)
+                .map(List::iterator);
     }
 
     private static ListOffsetsTopicResponse listed(
-            ListOffsetsRequestData.ListOffsetsTopic topic, Iterator<Broker.TimedOffset> found, boolean isOldest) {
+            ListOffsetsRequestData.ListOffsetsTopic topic, Iterator<Broker.TimedOffset> all, boolean isOldest) {
         var result = new ListOffsetsTopicResponse().setName(topic.name());
         for (var part : topic.partitions()) {
-            int partition = part.partitionIndex();
-            result.partitions()
-                    .add(
-                            isOldest
-                                    ? inVersion0(partition, found.next(), found.next())
-                                    : listed(partition, found.next()));
+            Broker.TimedOffset found = all.next();
+            var partition = new ListOffsetsPartitionResponse()
+                    .setPartitionIndex(part.partitionIndex())
+                    .setErrorCode(WireErrors.of(found.trouble()).code());
+            if (isOldest) {
+                // Version 0 has a list of offsets, with the end of the partition if no message is late enough.
+                long end = all.next().offset();
+                long offset = found.offset() < 0 ? end : found.offset();
+                partition.setOldStyleOffsets(offset < 0 ? List.of() : List.of(offset));
+            } else {
+                partition.setOffset(found.offset()).setTimestamp(found.timeMillis());
+            }
+            result.partitions().add(partition);
         }
         return result;
     }
 
-    /**
-     * Version 0 has a list of offsets, with the end of the partition if no message is late enough.
-     */
-    private static ListOffsetsPartitionResponse inVersion0(
-            int partition, Broker.TimedOffset found, Broker.TimedOffset end) {
-        long offset = found.offset() < 0 ? end.offset() : found.offset();
-        return new ListOffsetsPartitionResponse()
-                .setPartitionIndex(partition)
-                .setErrorCode(WireErrors.of(found.trouble()).code())
-                .setOldStyleOffsets(offset < 0 ? List.of() : List.of(offset));
-    }
-
-    private static ListOffsetsPartitionResponse listed(int partition, Broker.TimedOffset found) {
-        return new ListOffsetsPartitionResponse()
-                .setPartitionIndex(partition)
-                .setErrorCode(WireErrors.of(found.trouble()).code())
-                .setOffset(found.offset())
-                .setTimestamp(found.timeMillis());
-    }
-
     /** Answers OffsetForLeaderEpoch with each partition's end, since a partition has one epoch. */
-    private void ends(WireCall call) {
-        OffsetForLeaderEpochRequestData asked = call.data(OffsetForLeaderEpochRequestData.class);
+    private Future<ApiMessage> ends(WireCall call, OffsetForLeaderEpochRequestData asked) {
         List<Broker.TimedOffset> wanted = new ArrayList<>();
         for (OffsetForLeaderTopic topic : asked.topics()) {
             topic.partitions().forEach(part -> wanted.add(wanted(topic.topic(), part.partition(), Broker.LATEST)));
         }
-        find(call, wanted, found -> call.answer(ended(asked, found)));
+        return find(call, wanted).map(found -> ended(asked, found));
     }
 
-    private static OffsetForLeaderEpochResponseData ended(
-            OffsetForLeaderEpochRequestData asked, Iterator<Broker.TimedOffset> found) {
-        OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResultCollection topics =
-                new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResultCollection();
-        for (OffsetForLeaderTopic topic : asked.topics()) {
-            List<OffsetForLeaderEpochResponseData.EpochEndOffset> ends = new ArrayList<>();
-            topic.partitions().forEach(part -> ends.add(end(part.partition(), found.next())));
-            topics.add(new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult()
-                    .setTopic(topic.topic())
-                    .setPartitions(ends));
+    private static ApiMessage ended(OffsetForLeaderEpochRequestData asked, Iterator<Broker.TimedOffset> all) {
+        var data = new OffsetForLeaderEpochResponseData();
+        for (var topic : asked.topics()) {
+            var result = new OffsetForLeaderEpochResponseData.OffsetForLeaderTopicResult().setTopic(topic.topic());
+            for (var part : topic.partitions()) {
+                Broker.TimedOffset found = all.next();
+                result.partitions()
+                        .add(new OffsetForLeaderEpochResponseData.EpochEndOffset()
+                                .setPartition(part.partition())
+                                .setErrorCode(WireErrors.of(found.trouble()).code())
+                                .setLeaderEpoch(0)
+                                .setEndOffset(found.offset()));
+            }
+            data.topics().add(result);
         }
-        return new OffsetForLeaderEpochResponseData().setTopics(topics);
-    }
-
-    private static OffsetForLeaderEpochResponseData.EpochEndOffset end(int partition, Broker.TimedOffset found) {
-        return new OffsetForLeaderEpochResponseData.EpochEndOffset()
-                .setPartition(partition)
-                .setErrorCode(WireErrors.of(found.trouble()).code())
-                .setLeaderEpoch(0)
-                .setEndOffset(found.offset());
+        return data;
     }
 }

@@ -1,14 +1,12 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.spi.queue.TransactionCoordinator;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.Transactor;
 import java.util.List;
-import java.util.function.Consumer;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddOffsetsToTxnResponseData;
 import org.apache.kafka.common.message.EndTxnRequestData;
@@ -16,19 +14,11 @@ import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Gives producers their ids, and begins and ends their transactions. */
-final class ProducerApis<S> {
-    private static final Logger LOG = LoggerFactory.getLogger(ProducerApis.class);
-
-    private final Desk<S> desk;
-
-    ProducerApis(Desk<S> desk) {
-        this.desk = desk;
-    }
+record ProducerApis<S>(Desk<S> desk) {
 
     List<WireApi> all() {
         return List.of(
@@ -37,26 +27,20 @@ final class ProducerApis<S> {
                 WireApi.of(ApiKeys.END_TXN, 0, 3, Scope.WRITE, this::end));
     }
 
-    private void init(WireCall call) {
-        InitProducerIdRequestData asked = call.data(InitProducerIdRequestData.class);
-        Consumer<Reply> answer = reply -> call.attempt(() -> call.answer(initialized(call, reply.answer())));
+    private Future<ApiMessage> init(WireCall call, InitProducerIdRequestData asked) {
         if (asked.transactionalId() == null) {
-            desk.submit(desk.broker().numberProducer(call.tenant()), answer);
-            return;
+            return desk.submit(desk.broker().numberProducer(call.tenant())).map(answer -> initialized(call, answer));
         }
         Transactor asker = Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
         int timeout = asked.transactionTimeoutMs();
         if (timeout <= 0 || timeout > TransactionCoordinator.TIMEOUT_MILLIS_MAX) {
-            call.refuse(Errors.INVALID_TRANSACTION_TIMEOUT);
-        } else {
-            desk.run(desk.broker().transactions().init(asker, timeout), answer);
+            throw Errors.INVALID_TRANSACTION_TIMEOUT.exception();
         }
+        return desk.run(desk.broker().transactions().init(asker, timeout)).map(answer -> initialized(call, answer));
     }
 
     private static InitProducerIdResponseData initialized(WireCall call, Answer answer) {
-        if (answer.equals(FormatFeature.TOO_NEW)) {
-            LOG.warn("refused a transactional producer: {}", FormatFeature.TOO_NEW.detail());
-        }
+
         return new InitProducerIdResponseData()
                 .setErrorCode(Transactors.error(answer, call.version() >= 4).code())
                 .setProducerId(AnswerNumbers.of(answer, "producer"))
@@ -64,25 +48,21 @@ final class ProducerApis<S> {
     }
 
     /** Offsets lie with their partitions, so the group adds no log to the transaction. */
-    private void begin(WireCall call) {
-        AddOffsetsToTxnRequestData asked = call.data(AddOffsetsToTxnRequestData.class);
+    private Future<ApiMessage> begin(WireCall call, AddOffsetsToTxnRequestData asked) {
         Transactor transactor =
                 Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
-        desk.run(
-                desk.broker().transactions().extend(transactor, List.of(), missing -> {}),
-                reply -> call.attempt(() -> call.answer(new AddOffsetsToTxnResponseData()
-                        .setErrorCode(Transactors.error(reply.answer(), call.version() >= 2)
-                                .code()))));
+        return desk.run(desk.broker().transactions().extend(transactor, List.of(), missing -> {}))
+                .map(answer -> new AddOffsetsToTxnResponseData()
+                        .setErrorCode(
+                                Transactors.error(answer, call.version() >= 2).code()));
     }
 
-    private void end(WireCall call) {
-        EndTxnRequestData asked = call.data(EndTxnRequestData.class);
+    private Future<ApiMessage> end(WireCall call, EndTxnRequestData asked) {
         Transactor transactor =
                 Transactors.of(call, asked.transactionalId(), asked.producerId(), asked.producerEpoch());
-        desk.run(
-                desk.broker().transactions().end(transactor, asked.committed()),
-                reply -> call.attempt(() -> call.answer(new EndTxnResponseData()
-                        .setErrorCode(Transactors.error(reply.answer(), call.version() >= 2)
-                                .code()))));
+        return desk.run(desk.broker().transactions().end(transactor, asked.committed()))
+                .map(answer -> new EndTxnResponseData()
+                        .setErrorCode(
+                                Transactors.error(answer, call.version() >= 2).code()));
     }
 }

@@ -6,9 +6,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** A topic always has the replicas of its logs. A new one may ask for more; a change may not. */
 record Replication(WireNodes.Reachable nodes) {
-    static Replication of(WireNodes nodes, WireCall call) {
-        return new Replication(nodes.from(call.session().reached()));
-    }
 
     int replicas() {
         return nodes.replicas();

@@ -1,15 +1,14 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.spi.queue.TopicCatalog;
 import io.windlass.kernel.spi.queue.TopicCatalog.Change;
-import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
-import io.windlass.kernel.spi.queue.TopicCatalog.Mode;
 import io.windlass.kernel.spi.queue.TopicCatalog.TopicState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
@@ -18,21 +17,14 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /** Serves the requests that create and grow topics. */
-final class TopicApis<S> {
+record TopicApis<S>(Desk<S> desk) {
     private static final Pattern NAME = Pattern.compile("^[a-zA-Z0-9._-]{1,249}$");
     private static final int PARTITIONS_MAX = 1_000;
-
-    private final Desk<S> desk;
-    private final WireNodes nodes;
-
-    TopicApis(Desk<S> desk, WireNodes nodes) {
-        this.desk = desk;
-        this.nodes = nodes;
-    }
 
     /** Whether {@code name} is a valid topic name. */
     static boolean isName(String name) {
@@ -50,37 +42,34 @@ final class TopicApis<S> {
                 WireApi.of(ApiKeys.CREATE_PARTITIONS, 0, 3, Scope.OPERATE, this::grow));
     }
 
-    private void create(WireCall call) {
-        var asked = call.data(CreateTopicsRequestData.class);
-        var items = new AdminItems<>(call, List.copyOf(asked.topics()), CreatableTopic::name, asked.validateOnly());
-        Replication replication = Replication.of(nodes, call);
-        items.run(
-                desk,
-                topic -> desk.broker().change(call.tenant(), creation(topic, replication), asked.validateOnly()),
-                errors -> {
-                    List<String> names = items.items().stream()
-                            .map(CreatableTopic::name)
-                            .filter(TopicApis::isName)
-                            .distinct()
-                            .toList();
-                    // The topics exist even if they cannot be described at the moment.
-                    Told<TopicState> found = new Told<>();
-                    Runnable answer = () -> {
-                        Map<String, TopicState> made =
-                                found.all().stream().collect(Collectors.toMap(TopicState::name, one -> one));
-                        var results = items.results(
-                                errors,
-                                (topic, error) -> created(
-                                        topic, error, Optional.ofNullable(made.get(topic.name())), replication));
-                        call.answer(new CreateTopicsResponseData()
-                                .setTopics(new CreateTopicsResponseData.CreatableTopicResultCollection(
-                                        results.iterator())));
-                    };
-                    if (call.version() < 5 || names.isEmpty()) {
-                        answer.run();
-                    } else {
-                        desk.run(desk.broker().topics(call.tenant(), names, found), reply -> call.attempt(answer));
-                    }
+    private Future<ApiMessage> create(WireCall call, CreateTopicsRequestData asked) {
+        Replication replication = new Replication(desk.reachable(call));
+        return new AdminItems<>(call, asked.topics(), CreatableTopic::name, asked.validateOnly())
+                .run(
+                        desk,
+                        topic ->
+                                desk.broker().change(call.tenant(), creation(topic, replication), asked.validateOnly()),
+                        (topic, error) -> created(topic, error, replication))
+                .map(results -> new CreateTopicsResponseData()
+                        .setTopics(new CreateTopicsResponseData.CreatableTopicResultCollection(results.iterator())))
+                .compose(data -> call.version() < 5 ? Future.succeededFuture(data) : withSettings(call, data));
+    }
+
+    /** Adds the ids and settings of the new topics, which exist even if they cannot be described at the moment. */
+    private Future<ApiMessage> withSettings(WireCall call, CreateTopicsResponseData data) {
+        var names = data.topics().stream()
+                .filter(one -> one.errorCode() == Errors.NONE.code())
+                .map(one -> one.name());
+        return desk.topics(call, names.toList())
+                .recover(WireErrors.answering(code -> Map.of()))
+                .map(found -> {
+                    found.forEach((name, topic) -> data.topics()
+                            .find(name)
+                            .setTopicId(id(topic))
+                            .setConfigs(ShownConfig.ofTopic(desk.broker(), topic).stream()
+                                    .map(ShownConfig::created)
+                                    .toList()));
+                    return data;
                 });
     }
 
@@ -90,13 +79,13 @@ final class TopicApis<S> {
                     "the name of a topic has 1 to 249 letters, digits and . _ -");
         }
         replication.checkFactor(topic.replicationFactor());
-        List<Edit> edits = topic.configs().stream()
-                .map(one -> Edit.of(one.name(), Optional.ofNullable(one.value())))
+        List<TopicCatalog.Edit> edits = topic.configs().stream()
+                .map(one -> TopicCatalog.Edit.of(one.name(), Optional.ofNullable(one.value())))
                 .map(edit -> replication.exceedsMajority(edit)
-                        ? Edit.of(edit.name(), Optional.of(replication.majority()))
+                        ? TopicCatalog.Edit.of(edit.name(), Optional.of(replication.majority()))
                         : edit)
                 .toList();
-        return new Change(topic.name(), Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
+        return new Change(topic.name(), TopicCatalog.Mode.CREATE, Optional.of(checked(partitions(topic))), edits);
     }
 
     private static int partitions(CreatableTopic topic) {
@@ -113,8 +102,8 @@ final class TopicApis<S> {
         return partitions;
     }
 
-    private CreateTopicsResponseData.CreatableTopicResult created(
-            CreatableTopic topic, ApiError error, Optional<TopicState> made, Replication replication) {
+    private static CreateTopicsResponseData.CreatableTopicResult created(
+            CreatableTopic topic, ApiError error, Replication replication) {
         var result = new CreateTopicsResponseData.CreatableTopicResult()
                 .setName(topic.name())
                 .setErrorCode(error.error().code())
@@ -122,27 +111,22 @@ final class TopicApis<S> {
         if (error.isFailure()) {
             return result;
         }
-        made.ifPresent(state -> result.setTopicId(id(state))
-                .setConfigs(ShownConfig.ofTopic(desk.broker(), state).stream()
-                        .map(ShownConfig::created)
-                        .toList()));
+
         return result.setNumPartitions(partitions(topic)).setReplicationFactor((short) replication.replicas());
     }
 
-    private void grow(WireCall call) {
-        var asked = call.data(CreatePartitionsRequestData.class);
-        var items =
-                new AdminItems<>(call, List.copyOf(asked.topics()), CreatePartitionsTopic::name, asked.validateOnly());
-        Replication replication = Replication.of(nodes, call);
-        desk.withTopics(
-                call,
-                items.items().stream().map(CreatePartitionsTopic::name).toList(),
-                there -> items.run(
+    private Future<ApiMessage> grow(WireCall call, CreatePartitionsRequestData asked) {
+        var items = new AdminItems<>(call, asked.topics(), CreatePartitionsTopic::name, asked.validateOnly());
+        Replication replication = new Replication(desk.reachable(call));
+        return desk.topics(
+                        call,
+                        asked.topics().stream().map(CreatePartitionsTopic::name).toList())
+                .compose(there -> items.run(
                         desk,
                         topic -> desk.broker()
                                 .change(call.tenant(), growth(topic, there, replication), asked.validateOnly()),
-                        errors -> call.answer(new CreatePartitionsResponseData()
-                                .setResults(items.results(errors, TopicApis::grown)))));
+                        TopicApis::grown))
+                .map(new CreatePartitionsResponseData()::setResults);
     }
 
     private static Change growth(CreatePartitionsTopic topic, Map<String, TopicState> there, Replication replication) {
@@ -153,7 +137,7 @@ final class TopicApis<S> {
         if (topic.assignments() != null) {
             topic.assignments().forEach(one -> replication.checkAssignment(one.brokerIds()));
         }
-        return new Change(topic.name(), Mode.ALTER, Optional.of(checked(topic.count())), List.of());
+        return new Change(topic.name(), TopicCatalog.Mode.ALTER, Optional.of(checked(topic.count())), List.of());
     }
 
     private static CreatePartitionsResponseData.CreatePartitionsTopicResult grown(

@@ -1,26 +1,20 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.TransactionState;
-import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsResponseData;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Serves the requests that list and describe transactions. */
-final class TransactionListApis<S> {
-    private final Desk<S> desk;
-
-    TransactionListApis(Desk<S> desk) {
-        this.desk = desk;
-    }
+record TransactionListApis<S>(Desk<S> desk) {
 
     List<WireApi> all() {
         return List.of(
@@ -28,26 +22,17 @@ final class TransactionListApis<S> {
                 WireApi.of(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0, Scope.READ, this::describe));
     }
 
-    private static boolean maySee(WireCall call, String name) {
-        return call.principal().may(WireAccess.QUEUE, Scope.READ, name);
+    private Future<List<TransactionState>> find(WireCall call, List<String> names) {
+        return desk.read(found -> desk.broker().transactions().find(call.tenant(), names, found), Transactors::error);
     }
 
-    private void list(WireCall call) {
-        Told<TransactionState> found = new Told<>();
-        desk.run(
-                desk.broker().transactions().find(call.tenant(), List.of(), found),
-                reply -> call.attempt(() -> list(call, reply, found.all())));
-    }
-
-    private static void list(WireCall call, Reply reply, List<TransactionState> found) {
-        ListTransactionsRequestData asked = call.data(ListTransactionsRequestData.class);
-        var states = found.stream()
-                .filter(one -> maySee(call, one.transactor().name()) && isWanted(asked, one))
-                .map(TransactionListApis::listed)
-                .toList();
-        call.answer(new ListTransactionsResponseData()
-                .setErrorCode(Transactors.error(reply.answer(), true).code())
-                .setTransactionStates(states));
+    private Future<ApiMessage> list(WireCall call, ListTransactionsRequestData asked) {
+        return find(call, List.of())
+                .map(found -> found.stream()
+                        .filter(one -> call.may(Scope.READ, one.transactor().name()) && isWanted(asked, one))
+                        .map(TransactionListApis::listed)
+                        .toList())
+                .map(new ListTransactionsResponseData()::setTransactionStates);
     }
 
     private static boolean isWanted(ListTransactionsRequestData asked, TransactionState one) {
@@ -63,67 +48,49 @@ final class TransactionListApis<S> {
                 .setTransactionState(one.state());
     }
 
-    private void describe(WireCall call) {
-        describe(
-                call,
-                call.data(DescribeTransactionsRequestData.class)
-                        .transactionalIds()
-                        .iterator(),
-                new DescribeTransactionsResponseData());
+    private Future<ApiMessage> describe(WireCall call, DescribeTransactionsRequestData asked) {
+        var data = new DescribeTransactionsResponseData();
+        return Desk.inTurn(
+                        asked.transactionalIds(),
+                        name -> describeOne(call, name).map(data.transactionStates()::add))
+                .map(data);
     }
 
-    /** Describes the ids one after another. */
-    private void describe(WireCall call, Iterator<String> names, DescribeTransactionsResponseData all) {
-        if (!names.hasNext()) {
-            call.answer(all);
-            return;
-        }
-        String name = names.next();
+    private Future<DescribeTransactionsResponseData.TransactionState> describeOne(WireCall call, String name) {
         var result = new DescribeTransactionsResponseData.TransactionState().setTransactionalId(name);
-        Consumer<Errors> goOn = error -> call.attempt(() -> {
-            all.transactionStates().add(result.setErrorCode(error.code()));
-            describe(call, names, all);
-        });
-        Told<TransactionState> found = new Told<>();
-        desk.run(desk.broker().transactions().find(call.tenant(), List.of(name), found), reply -> {
-            if (!maySee(call, name)) {
-                goOn.accept(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
-            } else if (!reply.isAccepted()) {
-                goOn.accept(Transactors.error(reply.answer(), true));
-            } else if (found.all().isEmpty()) {
-                goOn.accept(Errors.TRANSACTIONAL_ID_NOT_FOUND);
-            } else {
-                call.attempt(() -> fill(call, found.all().get(0), result, goOn));
-            }
-        });
+        return find(call, List.of(name))
+                .compose(found -> {
+                    if (!call.may(Scope.READ, name)) {
+                        throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception();
+                    }
+                    TransactionState state =
+                            found.stream().findFirst().orElseThrow(Errors.TRANSACTIONAL_ID_NOT_FOUND::exception);
+                    result.setProducerId(state.transactor().producer())
+                            .setProducerEpoch((short) state.transactor().epoch())
+                            .setTransactionState(state.state())
+                            .setTransactionTimeoutMs(state.timeoutMillis())
+                            .setTransactionStartTimeMs(state.beganMillis());
+                    return desk.<NamedPartition>read(
+                            written -> desk.broker()
+                                    .transactions()
+                                    .partitions(call.tenant(), result.producerId(), written),
+                            Transactors::error);
+                })
+                .map(written -> result.setTopics(byTopic(call, written)))
+                .recover(WireErrors.answering(result::setErrorCode));
     }
 
-    private void fill(
-            WireCall call,
-            TransactionState state,
-            DescribeTransactionsResponseData.TransactionState result,
-            Consumer<Errors> then) {
-        result.setProducerId(state.transactor().producer())
-                .setProducerEpoch((short) state.transactor().epoch())
-                .setTransactionState(state.state())
-                .setTransactionTimeoutMs(state.timeoutMillis())
-                .setTransactionStartTimeMs(state.beganMillis());
-        Told<Broker.NamedPartition> lanes = new Told<>();
-        desk.run(
-                desk.broker()
-                        .transactions()
-                        .partitions(call.tenant(), state.transactor().producer(), lanes),
-                reply -> {
-                    for (Broker.NamedPartition lane : lanes.all()) {
-                        if (WireAccess.maySee(call.principal(), lane.topic())) {
-                            if (result.topics().find(lane.topic()) == null) {
-                                result.topics()
-                                        .add(new DescribeTransactionsResponseData.TopicData().setTopic(lane.topic()));
-                            }
-                            result.topics().find(lane.topic()).partitions().add(lane.partition());
-                        }
-                    }
-                    then.accept(Transactors.error(reply.answer(), true));
-                });
+    private static DescribeTransactionsResponseData.TopicDataCollection byTopic(
+            WireCall call, List<NamedPartition> partitions) {
+        var topics = new DescribeTransactionsResponseData.TopicDataCollection();
+        for (NamedPartition one : partitions) {
+            if (call.maySee(one.topic())) {
+                if (topics.find(one.topic()) == null) {
+                    topics.add(new DescribeTransactionsResponseData.TopicData().setTopic(one.topic()));
+                }
+                topics.find(one.topic()).partitions().add(one.partition());
+            }
+        }
+        return topics;
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.edge.kafkawire;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.spi.queue.TransactionCoordinator.Transactor;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
@@ -19,26 +18,23 @@ final class Transactors {
         if (name.isEmpty() || name.length() > NAME_CHARS_MAX) {
             throw new InvalidRequestException("a transactional id has 1 to 1,000 characters");
         }
-        if (!call.principal().may(WireAccess.QUEUE, Scope.WRITE, name)) {
+        if (!call.may(Scope.WRITE, name)) {
             throw new TransactionalIdAuthorizationException("the key may not use this id");
         }
         return new Transactor(call.tenant(), name, producer, epoch);
     }
 
     /**
-     * The error of a transaction's coordinator.
-     *
-     * @param knowsFenced whether the version of the request has {@link Errors#PRODUCER_FENCED}
+     * The error of a transaction's coordinator. Every request may be repeated, and older clients give up on a time-out.
      */
-    static Errors error(Answer answer, boolean knowsFenced) {
-        if (answer.equals(FormatFeature.TOO_NEW)) {
-            return Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT;
-        }
+    static Errors error(Answer answer) {
         Errors error = WireErrors.ofGroup(answer);
-        if (error == Errors.INVALID_PRODUCER_EPOCH && knowsFenced) {
-            return Errors.PRODUCER_FENCED;
-        }
-        // Every request may be repeated, and older clients give up on a time-out.
         return error == Errors.REQUEST_TIMED_OUT ? Errors.COORDINATOR_NOT_AVAILABLE : error;
+    }
+
+    /** The same for a request of which some versions have {@link Errors#PRODUCER_FENCED}. */
+    static Errors error(Answer answer, boolean knowsFenced) {
+        Errors error = error(answer);
+        return error == Errors.INVALID_PRODUCER_EPOCH && knowsFenced ? Errors.PRODUCER_FENCED : error;
     }
 }

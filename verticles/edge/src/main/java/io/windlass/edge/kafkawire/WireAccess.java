@@ -68,9 +68,4 @@ final class WireAccess {
         boolean isAllowed = topics.isEmpty() ? !groups.isEmpty() : caller.may(QUEUE, scope, topics);
         return isAllowed ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
     }
-
-    /** Whether {@code caller} may learn that a topic exists. */
-    static boolean maySee(Principal caller, String topic) {
-        return Stream.of(Scope.READ, Scope.WRITE, Scope.OPERATE).anyMatch(scope -> caller.may(QUEUE, scope, topic));
-    }
 }

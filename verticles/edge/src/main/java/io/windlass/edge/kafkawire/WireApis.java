@@ -29,7 +29,9 @@ final class WireApis {
     private WireApis(MessageApis<?> messages, Stream<WireApi> apis) {
         this.messages = messages;
         apis.forEach(api -> all.put(api.key(), api));
-        all.put(ApiKeys.API_VERSIONS, new WireApi(ApiKeys.API_VERSIONS, 0, 4, Optional.empty(), this::versions));
+        all.put(
+                ApiKeys.API_VERSIONS,
+                new WireApi(ApiKeys.API_VERSIONS, 0, 4, Optional.empty(), call -> call.answer(versions(Errors.NONE))));
     }
 
     /** Finds the APIs of the feature that has topics. */
@@ -42,24 +44,26 @@ final class WireApis {
     }
 
     private static <S> WireApis of(Feature<S> feature, RunService service, WireNodes nodes) {
-        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service);
+        Desk<S> desk = new Desk<>(feature, feature.broker(service).orElseThrow(), service, nodes);
         MessageApis<S> messages = new MessageApis<>(desk);
         return new WireApis(
                 messages,
                 Stream.of(
                                 SaslApis.all(),
-                                new TopicApis<>(desk, nodes).all(),
-                                new ClusterApis<>(desk, nodes).all(),
+                                new TopicApis<>(desk).all(),
+                                new ClusterApis<>(desk).all(),
+                                new MetadataApis<>(desk).all(),
                                 messages.all(),
                                 new ProducerApis<>(desk).all(),
                                 new TransactionApis<>(desk).all(),
                                 new TransactionListApis<>(desk).all(),
                                 new OffsetApis<>(desk).all(),
                                 new MemberApis<>(desk).all(),
+                                new SessionApis<>(desk).all(),
                                 new CommitApis<>(desk).all(),
-                                new ConfigApis<>(desk, nodes).all(),
+                                new ConfigApis<>(desk).all(),
                                 new GroupApis<>(desk).all(),
-                                new StorageApis<>(desk, nodes).all(),
+                                new StorageApis<>(desk).all(),
                                 EmptyApis.all())
                         .flatMap(List::stream));
     }
@@ -99,7 +103,7 @@ final class WireApis {
         } else if (refusal != Errors.NONE) {
             calls.forEach(call -> call.refuse(refusal));
         } else if (calls.size() == 1) {
-            first.attempt(() -> api.server().accept(first));
+            WireCall.attempt(calls, () -> api.server().accept(first));
         } else {
             WireCall.attempt(calls, () -> messages.produce(calls));
         }
@@ -114,17 +118,13 @@ final class WireApis {
         }
     }
 
-    private void versions(WireCall call) {
-        call.answer(versions(Errors.NONE));
-    }
-
     /**
      * Lists the supported versions. {@code Produce} is advertised from version 0, which is not
      * served: librdkafka does not compress for a broker without it, although it only uses newer
      * versions.
      */
     private ApiVersionsResponseData versions(Errors error) {
-        ApiVersionsResponseData.ApiVersionCollection versions = new ApiVersionsResponseData.ApiVersionCollection();
+        var versions = new ApiVersionsResponseData.ApiVersionCollection();
         for (WireApi api : all.values()) {
             boolean isProduce = api.key() == ApiKeys.PRODUCE;
             versions.add(new ApiVersionsResponseData.ApiVersion()

@@ -1,9 +1,11 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.Problem;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Principal;
-import io.windlass.kernel.partition.Reply;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,7 +16,6 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.requests.ResponseHeader;
 
 /** One request of Kafka's protocol and its answer. Used on the connection's event loop. */
@@ -44,29 +45,20 @@ final class WireCall {
         return session.caller().principal();
     }
 
-    /**
-     * Adds a change of the topic or group {@code name} to the audit trail, then runs {@code then}.
-     */
-    void record(String name, Reply reply, Runnable then) {
-        session.caller()
-                .record("kafka " + key().name + " " + name, Problem.statusOf(reply.answer()), () -> attempt(then));
+    /** Whether the key has {@code scope} for a topic, a group or a transactional id. */
+    boolean may(Scope scope, String name) {
+        return principal().may(WireAccess.QUEUE, scope, name);
     }
 
-    /**
-     * Records the changes of {@code names}, which have the {@code replies}, then runs {@code then}.
-     */
-    void record(List<String> names, List<Reply> replies, Runnable then) {
-        int[] open = {names.size() + 1};
-        Runnable countDown = () -> {
-            open[0]--;
-            if (open[0] == 0) {
-                then.run();
-            }
-        };
-        for (int i = 0; i < names.size(); i++) {
-            record(names.get(i), replies.get(i), countDown);
-        }
-        attempt(countDown);
+    /** Whether the client may learn that a topic exists. */
+    boolean maySee(String topic) {
+        return may(Scope.READ, topic) || may(Scope.WRITE, topic) || may(Scope.OPERATE, topic);
+    }
+
+    /** Adds a change of the topic or group {@code name} to the audit trail, and passes its answer on. */
+    Future<Answer> record(String name, Answer answer) {
+        return Future.future(recorded -> session.caller()
+                .record("kafka " + key().name + " " + name, Problem.statusOf(answer), () -> recorded.complete(answer)));
     }
 
     ApiKeys key() {
@@ -94,8 +86,7 @@ final class WireCall {
 
     /** Responds in the oldest version, because the client asked for an unsupported one. */
     void answerOldest(ApiMessage response) {
-        ResponseHeader head = new ResponseHeader(header.correlationId(), (short) 0);
-        send(List.of(RequestUtils.serialize(head.data(), (short) 0, response, (short) 0)));
+        send(PiecedResponse.of(new ResponseHeader(header.correlationId(), (short) 0), response, (short) 0));
     }
 
     /** Completes the call without a response, as the client requested. */
@@ -117,32 +108,22 @@ final class WireCall {
         }
     }
 
-    /** Runs {@code part} if {@code reply} is a success; otherwise refuses the call. */
-    void ifAccepted(Reply reply, Runnable part) {
-        Errors error = WireErrors.of(reply.answer());
-        attempt(() -> {
-            if (error == Errors.NONE) {
-                part.run();
-            } else {
-                refuse(error);
-            }
-        });
+    /** Responds with one of Kafka's errors. Any other exception is a bug. */
+    static void fail(List<WireCall> calls, Throwable why) {
+        if (why instanceof ApiException wrong) {
+            calls.forEach(call -> call.refuse(wrong));
+        } else {
+            InternalErrors.QUEUE.add(why);
+            calls.forEach(call -> call.refuse(Errors.UNKNOWN_SERVER_ERROR));
+        }
     }
 
-    /** Runs a part of the call; an exception becomes an error response. */
-    void attempt(Runnable part) {
-        attempt(List.of(this), part);
-    }
-
-    /** Runs work that several calls share; an exception becomes an error response to each. */
+    /** Runs work for some calls; an exception becomes an error response to each. */
     static void attempt(List<WireCall> calls, Runnable part) {
         try {
             part.run();
-        } catch (ApiException wrong) {
-            calls.forEach(call -> call.refuse(wrong));
         } catch (RuntimeException | Error exception) {
-            InternalErrors.QUEUE.add(exception);
-            calls.forEach(call -> call.refuse(Errors.UNKNOWN_SERVER_ERROR));
+            fail(calls, exception);
         }
     }
 

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.SchemaException;
+import org.apache.kafka.common.utils.Utils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,7 +110,7 @@ final class WireConnection implements ClientPort.Client {
                 }
             }
             flow();
-        } catch (FrameBuffer.BrokenException | ApiException | SchemaException e) {
+        } catch (ApiException | SchemaException e) {
             LOG.debug("disconnected a Kafka client: {}", e.getMessage());
             socket.close();
         } catch (RuntimeException | Error exception) {
@@ -120,11 +122,11 @@ final class WireConnection implements ClientPort.Client {
     }
 
     /** Reserves the memory that the incomplete request needs. */
-    private void keepRoom() throws FrameBuffer.BrokenException {
+    private void keepRoom() {
         int more = frames.heldBytes() - room;
         if (more > 0) {
             if (!shared.room().tryAcquire(more)) {
-                throw new FrameBuffer.BrokenException("too many large requests at a time");
+                throw Errors.INVALID_REQUEST.exception("too many large requests at a time");
             }
             room += more;
         }
@@ -134,7 +136,7 @@ final class WireConnection implements ClientPort.Client {
     private void logIn(ByteBuffer token) {
         shared.room().release(room);
         room = 0;
-        if (SaslApis.authenticate(session, MemberApis.bytes(token))) {
+        if (SaslApis.authenticate(session, Utils.toArray(token))) {
             send(List.of(ByteBuffer.allocate(0)));
         } else {
             socket.close();

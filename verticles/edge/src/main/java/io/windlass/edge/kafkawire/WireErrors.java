@@ -1,5 +1,6 @@
 package io.windlass.edge.kafkawire;
 
+import io.vertx.core.Future;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
@@ -8,6 +9,8 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
@@ -85,6 +88,19 @@ final class WireErrors {
             return new ApiError(of(answer), rejected.rejection().title());
         }
         return answer instanceof Malformed malformed ? new ApiError(of(answer), malformed.detail()) : ApiError.NONE;
+    }
+
+    /** Passes a success on, and throws the error {@link #ofGroup} of a refusal. */
+    static Answer acceptedByGroup(Answer answer) {
+        ofGroup(answer).maybeThrow();
+        return answer;
+    }
+
+    /** Recovers from one of Kafka's errors with the {@code response} for its code. A bug stays a failure. */
+    static <T> Function<Throwable, Future<T>> answering(Function<Short, T> response) {
+        return why -> why instanceof ApiException
+                ? Future.succeededFuture(response.apply(Errors.forException(why).code()))
+                : Future.failedFuture(why);
     }
 
     /** Maps to retriable errors where nothing was executed or the outcome is unknown. */

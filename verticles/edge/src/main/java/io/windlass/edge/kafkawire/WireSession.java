@@ -9,8 +9,7 @@ import java.util.Optional;
 /** The client of one connection, and the address at which it reached the node. */
 final class WireSession {
     private final Callers callers;
-    private final String host;
-    private final int port;
+    private final Address reached;
     private final FetchWait fetchWait = new FetchWait();
     private final String client;
     private final FetchLeases leases;
@@ -22,8 +21,7 @@ final class WireSession {
         this.leases = new FetchLeases(isEncrypted);
         this.client = client;
         this.callers = callers;
-        this.host = host;
-        this.port = port;
+        this.reached = new Address(host, port);
         this.caller = callers.stranger();
     }
 
@@ -31,7 +29,7 @@ final class WireSession {
      * The address by which the client reached the node, which is therefore the one to advertise.
      */
     Address reached() {
-        return new Address(host, port);
+        return reached;
     }
 
     FetchLeases leases() {
