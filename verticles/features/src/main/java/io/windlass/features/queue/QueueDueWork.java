@@ -1,28 +1,146 @@
 package io.windlass.features.queue;
 
+import io.windlass.features.queue.groups.Bury;
+import io.windlass.features.queue.groups.EndJoining;
+import io.windlass.features.queue.groups.ForgetLetters;
+import io.windlass.features.queue.groups.Leave;
+import io.windlass.features.queue.groups.RemoveGroup;
+import io.windlass.features.queue.outbox.OutboxTimers;
+import io.windlass.features.queue.state.ConsumerGroups;
+import io.windlass.features.queue.state.DeadLetter;
+import io.windlass.features.queue.state.Group;
+import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.IndexNode;
+import io.windlass.features.queue.state.LaneIndex;
+import io.windlass.features.queue.state.Producer;
+import io.windlass.features.queue.state.Progress;
+import io.windlass.features.queue.state.SentId;
+import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.features.queue.topics.Deliver;
+import io.windlass.features.queue.topics.ForgetProducers;
+import io.windlass.features.queue.topics.ForgetSentIds;
+import io.windlass.features.queue.topics.RemoveOrphans;
+import io.windlass.features.queue.topics.StoreIndex;
+import io.windlass.features.queue.topics.TopicPlans;
+import io.windlass.features.queue.topics.Trim;
+import io.windlass.features.queue.topics.TrimStored;
+import io.windlass.features.queue.topics.TurnIds;
+import io.windlass.features.queue.transactions.TransactionTimers;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The part of the queue's feature that its leader runs by itself. */
 interface QueueDueWork extends Feature<Topics> {
+    /** The rows of one kind in one turn. */
+    int DUE_MAX = 1_000;
+
+    /** Enough nodes of the index for 200,000 batches a second. */
+    int NODES_MAX = 250;
+
+    /** A command with more rows would not fit into a frame of the log. */
+    int PROGRESS_MAX = 50_000;
 
     @Override
     default List<Command<Topics>> due(Topics committed, Deadlines deadlines) {
-        return QueueTimers.of(committed, deadlines);
-    }
-
-    @Override
-    default List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
-        return QueueTimers.fromLog(committed, deadlines);
+        List<Command<Topics>> due = new ArrayList<>();
+        messages(committed, deadlines, due);
+        indexes(committed, due);
+        groups(committed.readers, deadlines, due);
+        forget(committed.deadLetters.byEnd.due(deadlines, DUE_MAX), DeadLetter::id, ForgetLetters::new, due);
+        due.addAll(TransactionTimers.due(committed, deadlines));
+        due.addAll(OutboxTimers.due(committed, deadlines));
+        committed.orphans.next(deadlines).map(RemoveOrphans::new).ifPresent(due::add);
+        return due;
     }
 
     @Override
     default List<Errand<Topics>> errands(Topics committed) {
-        return QueueTimers.errands(committed);
+        return Stream.of(
+                        TopicPlans.errands(committed),
+                        TransactionTimers.errands(committed),
+                        OutboxTimers.errands(committed))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** The trims that need the stored part of an index. */
+    @Override
+    default List<LoggedEvents.Maker<Topics>> dueFromLog(Topics committed, Deadlines deadlines) {
+        List<LoggedEvents.Maker<Topics>> trims = new ArrayList<>();
+        for (TopicPartition partition : committed.lanesByDueTime.due(deadlines, DUE_MAX)) {
+            if (committed.indexes.isStored(partition)) {
+                LaneIndex index = committed.indexes.from(partition, partition.start(), 1);
+                trims.add(log -> TrimStored.of(index, log, deadlines.nowNanos()));
+            }
+        }
+        return trims;
+    }
+
+    private static void messages(Topics rows, Deadlines deadlines, List<Command<Topics>> due) {
+        for (TopicPartition partition : rows.lanesByDueTime.due(deadlines, DUE_MAX)) {
+            if (!rows.indexes.isStored(partition)) {
+                due.add(new Trim(partition.id()));
+            }
+        }
+        rows.delayedByTime.due(deadlines, DUE_MAX).forEach(message -> due.add(new Deliver(message.id())));
+        rows.messageIds.due(deadlines, DUE_MAX).forEach(topic -> due.add(new TurnIds(topic)));
+        forget(rows.sentIdsByEnd.due(deadlines, DUE_MAX), SentId::id, ForgetSentIds::new, due);
+        Deadlines idle = deadlines.delayedBy(ForgetProducers.IDLE_NANOS);
+        forget(rows.producersByUse.due(idle, DUE_MAX), Producer::id, ForgetProducers::new, due);
+    }
+
+    /** Adds one command for the keys of all {@code expired} rows, if there are any. */
+    private static <R, K> void forget(
+            List<R> expired,
+            Function<R, K> key,
+            Function<List<K>, Command<Topics>> command,
+            List<Command<Topics>> due) {
+        if (!expired.isEmpty()) {
+            due.add(command.apply(expired.stream().map(key).toList()));
+        }
+    }
+
+    /** A command stores one node. */
+    private static void indexes(Topics rows, List<Command<Topics>> due) {
+        rows.indexes.crowded(NODES_MAX).stream()
+                .filter(rows.indexes::isStorable)
+                .flatMap(partition -> Stream.generate(() -> new StoreIndex(partition.id()))
+                        .limit(partition.fullPages() / IndexNode.PAGES + 1))
+                .limit(NODES_MAX)
+                .forEach(due::add);
+    }
+
+    private static void groups(ConsumerGroups groups, Deadlines deadlines, List<Command<Topics>> due) {
+        groups.byDeadline.due(deadlines, DUE_MAX).forEach(group -> due.add(atDeadline(groups, group)));
+        Map<Integer, List<String>> silent = new LinkedHashMap<>();
+        for (GroupMember member : groups.membersByEnd.due(deadlines, DUE_MAX)) {
+            silent.computeIfAbsent(member.id().group(), none -> new ArrayList<>())
+                    .add(member.id().member());
+        }
+        silent.forEach((number, members) -> groups.byNumber
+                .between(number, number, 1)
+                .forEach(group -> due.add(new Leave(group.id(), members, /* isForSilence= */ true))));
+        groups.progressByDeath.due(deadlines, DUE_MAX).forEach(progress -> due.add(new Bury(progress.id())));
+    }
+
+    private static Command<Topics> atDeadline(ConsumerGroups groups, Group group) {
+        if (group.state().phase() != Group.Phase.EMPTY) {
+            return new EndJoining(group.id());
+        }
+        List<Progress.Id> progress = groups.progressOf(group).stream()
+                .limit(PROGRESS_MAX)
+                .map(Progress::id)
+                .toList();
+        return new RemoveGroup(group.id(), progress, /* isForSilence= */ true);
     }
 }

@@ -81,6 +81,13 @@ public final class Records<K, R> {
         rows.remove(found);
     }
 
+    /** Removes the row with {@code key}, if there is one. Called by events only. */
+    public void removeIfPresent(K key) {
+        if (contains(key)) {
+            remove(key);
+        }
+    }
+
     /** The number of rows in memory. */
     public long count() {
         return rows.count();

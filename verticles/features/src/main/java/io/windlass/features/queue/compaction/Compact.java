@@ -3,7 +3,6 @@ package io.windlass.features.queue.compaction;
 import io.windlass.features.queue.batch.Batch;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.Compactions;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
@@ -51,6 +50,6 @@ public record Compact(TopicPartition.Id lane, Compactions.Extent extent, List<Pi
                 .filter(found -> state.compactions.of(found).cursor(found) == extent.from())
                 .filter(found -> state.compactions.of(found).takes(extent.mappedEnd()))
                 .isPresent();
-        return isNext ? Outcome.logged(new Compacted(this)) : Outcome.answered(Logs.DONE);
+        return isNext ? Outcome.logged(new Compacted(this)) : UNCHANGED;
     }
 }

@@ -2,11 +2,9 @@ package io.windlass.features.queue.compaction;
 
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.BatchLocation;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.BatchEvent;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -44,10 +42,5 @@ public record Compacted(Compact cause) implements BatchEvent {
     @Override
     public boolean isRetained(RetainedMessages messages, long sequence) {
         return messages.has(cause.lane(), cause.extent().next().offset(), sequence);
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

@@ -37,19 +37,15 @@ public record Acknowledge(Group.Id group, List<Receipt> receipts, boolean isDone
         Group found = state.readers.group(group);
         List<Receipt> valid = receipts.stream()
                 .distinct()
-                .filter(one -> one.progress(state, found)
-                        .flatMap(known -> known.open(one.offset(), one.delivery()))
-                        .isPresent())
+                .filter(one -> one.span(state, found).isPresent())
                 .toList();
         Acknowledged event = new Acknowledged(this, valid);
         return valid.isEmpty() ? Outcome.answered(event.answer(state, moment)) : Outcome.logged(event);
     }
 
-    /** The same command for other receipts; it is of format 2 if they are. */
+    /** The same command for other receipts. */
     public QueueCommand of(List<BoundReceipt> others) {
-        return others.stream().allMatch(one -> one.topic() == BoundReceipt.ANY)
-                ? with(others.stream().map(BoundReceipt::receipt).toList())
-                : new AcknowledgeBound(with(List.of()), others);
+        return new AcknowledgeBound(with(List.of()), others);
     }
 
     Acknowledge with(List<Receipt> others) {

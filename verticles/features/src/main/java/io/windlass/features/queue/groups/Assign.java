@@ -6,7 +6,6 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -47,6 +46,6 @@ public record Assign(Group.Id group, String member, int generation, List<Share> 
         }
         boolean isWanted = found.state().phase() == Group.Phase.SYNCING
                 && found.state().leader().equals(member);
-        return isWanted ? Outcome.logged(new Assigned(this)) : Outcome.answered(Answer.done(out -> {}));
+        return isWanted ? Outcome.logged(new Assigned(this)) : UNCHANGED;
     }
 }

@@ -6,7 +6,6 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -27,10 +26,5 @@ public record Assigned(Assign cause) implements QueueEvent {
                 .map(Assign.Share::assignment)
                 .findFirst()
                 .orElse(Bytes.NONE);
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Answer.done(out -> {});
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.GroupMember;
+import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
@@ -34,10 +35,10 @@ public record Beat(Group.Id group, String member, int generation) implements Fre
     Answer answer(Topics state) {
         Group found = state.readers.group(group);
         if (generation < 0) {
-            return Answer.done(out -> {});
+            return Logs.DONE;
         }
         return MemberCheck.refusal(state.readers, found, member, generation)
                 .map(Answer::rejected)
-                .orElseGet(() -> Answer.done(out -> {}));
+                .orElse(Logs.DONE);
     }
 }

@@ -4,7 +4,6 @@ import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -25,6 +24,6 @@ public record Bury(Progress.Id id) implements FreeingCommand {
                 .flatMap(found -> found.spans().stream())
                 .filter(span -> span.isDead(moment.timeNanos()))
                 .toList();
-        return dead.isEmpty() ? Outcome.answered(Answer.done(out -> {})) : Outcome.logged(new Buried(this, dead));
+        return dead.isEmpty() ? UNCHANGED : Outcome.logged(new Buried(this, dead));
     }
 }

@@ -3,7 +3,6 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -24,8 +23,6 @@ public record EndJoining(Group.Id group) implements FreeingCommand {
                 .map(member -> member.id().member())
                 .toList();
         boolean isOver = found.state().deadlineAtNanos() <= moment.timeNanos();
-        return late.isEmpty() || !isOver
-                ? Outcome.answered(Answer.done(out -> {}))
-                : Outcome.logged(new JoiningEnded(this, late));
+        return late.isEmpty() || !isOver ? UNCHANGED : Outcome.logged(new JoiningEnded(this, late));
     }
 }

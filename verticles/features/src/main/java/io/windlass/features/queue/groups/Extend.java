@@ -23,8 +23,7 @@ public record Extend(Group.Id group, List<BoundReceipt> receipts, long visibleNa
         Group found = state.readers.group(group);
         List<Receipt> valid = BoundReceipt.current(receipts, state, group.tenant()).stream()
                 .distinct()
-                .filter(one -> one.progress(state, found)
-                        .flatMap(known -> known.open(one.offset(), one.delivery()))
+                .filter(one -> one.span(state, found)
                         .filter(span -> span.visibleAtNanos() > moment.timeNanos())
                         .isPresent())
                 .toList();

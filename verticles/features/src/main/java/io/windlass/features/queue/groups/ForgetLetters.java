@@ -3,7 +3,6 @@ package io.windlass.features.queue.groups;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -21,8 +20,6 @@ public record ForgetLetters(List<DeadLetter.Id> ids) implements FreeingCommand {
                         .filter(one -> one.endsAtNanos() <= moment.timeNanos())
                         .isPresent())
                 .toList();
-        return over.isEmpty()
-                ? Outcome.answered(Answer.done(out -> {}))
-                : Outcome.logged(new LettersForgotten(this, over));
+        return over.isEmpty() ? UNCHANGED : Outcome.logged(new LettersForgotten(this, over));
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -22,6 +21,6 @@ public record ForgetOffsets(Group.Id group, List<Broker.NamedPartition> lanes) i
                 .map(lane -> Progress.Id.of(group, lane.id()))
                 .filter(state.readers.progress::contains)
                 .toList();
-        return known.isEmpty() ? Outcome.answered(Logs.DONE) : Outcome.logged(new OffsetsForgotten(this, known));
+        return known.isEmpty() ? UNCHANGED : Outcome.logged(new OffsetsForgotten(this, known));
     }
 }

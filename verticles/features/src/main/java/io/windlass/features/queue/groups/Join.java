@@ -11,7 +11,6 @@ import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
-import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -106,11 +105,11 @@ public record Join(
                 && names(protocols).equals(names(twin.protocols()))
                 && Assignment.topics(made(found, 0, 0).metadata(protocol))
                         .equals(Assignment.topics(twin.metadata(protocol)));
-        List<Event<Topics>> rebalance =
-                List.of(new Left(new Leave(group, List.of(old), false), List.of(old)), new Joined(this));
-        return isAlike
-                ? new Outcome.Logged<>(List.of(new MemberReplaced(this, old)), rebalance)
-                : new Outcome.Logged<>(rebalance);
+        if (isAlike) {
+            return Outcome.logged(new MemberReplaced(this, old));
+        }
+        Leave leave = new Leave(group, List.of(old), /* isForSilence= */ false);
+        return new Outcome.Logged<>(List.of(new Left(leave, leave.members()), new Joined(this)));
     }
 
     private static List<String> names(List<GroupMember.Protocol> protocols) {

@@ -19,14 +19,7 @@ public record Joined(Join cause) implements QueueEvent {
         GroupMember made = cause.made(group, group.state().generation() + 1, moment.timeNanos());
         Group typed = cause.isByHttp()
                 ? group
-                : group.with(new Group.State(
-                        group.state().generation(),
-                        group.state().phase(),
-                        cause.sharing(),
-                        group.state().protocol(),
-                        group.state().leader(),
-                        group.state().deadlineAtNanos(),
-                        group.state().topicChanges()));
+                : group.with(group.state().with(cause.sharing(), group.state().leader()));
         state.readers.join(typed, before.map(one -> made.with(one.assignment())).orElse(made), moment);
     }
 

@@ -1,13 +1,11 @@
 package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.OpenKeys;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Span;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -38,10 +36,5 @@ public record KeysNoted(NoteKeys cause) implements QueueEvent {
             readers.progress.put(progress);
             readers.openKeys.put(readers.keys(progress.id()).with(messages, progress));
         }
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

@@ -1,10 +1,8 @@
 package io.windlass.features.queue.groups;
 
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -15,10 +13,5 @@ public record OffsetsForgotten(ForgetOffsets cause, List<Progress.Id> progress) 
     @Override
     public void evolve(Topics state, Moment moment) {
         progress.forEach(state.readers::forget);
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

@@ -2,11 +2,9 @@ package io.windlass.features.queue.groups;
 
 import io.windlass.features.queue.state.ConsumerGroups;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Message;
@@ -35,10 +33,5 @@ public record OffsetsSet(SetOffsets cause, List<Progress> progress) implements Q
         }
         progress.forEach(readers.progress::put);
         progress.forEach(one -> state.transactions.supersede(one.id()));
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

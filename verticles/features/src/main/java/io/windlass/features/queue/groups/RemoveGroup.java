@@ -6,7 +6,6 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -28,7 +27,7 @@ public record RemoveGroup(Group.Id group, List<Progress.Id> progress, boolean is
             return Outcome.refused(QueueRejection.GROUP_NOT_FOUND);
         }
         if (isForSilence && found.get().state().deadlineAtNanos() > moment.timeNanos()) {
-            return Outcome.answered(Answer.done(out -> {}));
+            return UNCHANGED;
         }
         return found.get().members().isEmpty()
                 ? Outcome.logged(new GroupRemoved(this, own(state, found.get())))

@@ -10,7 +10,6 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -65,10 +64,5 @@ public record Take(Group.Id group, String member, List<Portion> portions, long v
                 : progress.open(portion.from(), portion.deliveries())
                         .filter(span -> portion.to() <= span.to())
                         .isPresent();
-    }
-
-    /** Returns only a count, because the poll already has the messages. */
-    Answer answer() {
-        return Answer.done(out -> out.number("portions", portions.size()));
     }
 }

@@ -41,6 +41,6 @@ public record Taken(Take cause) implements QueueEvent {
 
     @Override
     public Answer answer(Topics state, Moment moment) {
-        return cause.answer();
+        return Answer.done(out -> out.number("portions", cause.portions().size()));
     }
 }

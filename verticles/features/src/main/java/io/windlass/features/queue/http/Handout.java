@@ -17,7 +17,7 @@ public final class Handout {
     static final int BYTES_WANTED = 1 << 20;
 
     private final PollRequest request;
-    private final boolean isBound;
+
     private final int countMax;
     private final List<Polled.Given> kept = new ArrayList<>();
     private final List<Polled.Given> offered = new ArrayList<>();
@@ -25,27 +25,26 @@ public final class Handout {
     private int keptBytes;
     private int offeredBytes;
 
-    /** Begins a handout; {@code isBound} tells whether all nodes read a {@link BoundReceipt}. */
-    Handout(PollRequest request, boolean isBound) {
-        this(new Left(request, isBound, request.limit(), 0));
+    Handout(PollRequest request) {
+        this(new Left(request, /* isBound= */ true, request.limit(), 0));
     }
 
     /** Goes on with the room that another handout has left. */
     Handout(Left left) {
         this.request = left.request;
-        this.isBound = left.isBound;
+
         this.countMax = left.count;
         this.keptBytes = left.keptBytes;
     }
 
-    /** The room of a handout without an open offer. */
+    /** The room of a handout without an open offer. Only nodes of 0.3.0 read {@code isBound}. */
     record Left(PollRequest request, boolean isBound, int count, int keptBytes) {}
 
     /** The offer of one log. */
     record Offer(List<Polled.Given> messages, List<Portion> portions, int bytes) {}
 
     Left left() {
-        return new Left(request, isBound, countMax - kept.size(), keptBytes);
+        return new Left(request, /* isBound= */ true, countMax - kept.size(), keptBytes);
     }
 
     Offer offered() {
@@ -111,7 +110,7 @@ public final class Handout {
         int delivery = reach.deliveries() + 1;
         String receipt = new BoundReceipt(
                         new Receipt(reach.topic(), partition, offset, delivery),
-                        isBound ? reach.lane().topic() : BoundReceipt.ANY)
+                        reach.lane().topic())
                 .words();
         offered.add(new Polled.Given(reach.topic(), ReadMessage.of(partition, offset, content), delivery, receipt));
         offeredBytes += content.bytes();

@@ -20,7 +20,6 @@ import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -49,9 +48,6 @@ public final class Poll {
 
     /** Ends a poll whose messages other requests keep taking first. */
     private static final int ROUNDS_MAX = 1_000;
-
-    /** The format of bound receipts, and of groups that share single messages. */
-    private static final int FORMAT = 3;
 
     private final PollRequest request;
     private final Request client;
@@ -96,15 +92,13 @@ public final class Poll {
         this.source = source;
         this.logs = logs;
         this.coordinator = logs.of(request.group().group());
-        this.handout = new Handout(request, client.writes(FORMAT));
+        this.handout = new Handout(request);
         this.nowNanos = client.timeNanos();
         this.endNanos = nowNanos + request.waitNanos();
     }
 
     public static Plan<Topics> plan(PollRequest request, PollSource source, SpreadTopics spread, Request client) {
-        return count -> request.share() != Sharing.PARTITIONS && !client.writes(FORMAT)
-                ? new Plan.Done<>(FormatFeature.TOO_NEW)
-                : new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
+        return count -> new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
     }
 
     private Plan.Step<Topics> round() {

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.outbox;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.SendOutbox;
@@ -106,7 +105,7 @@ public sealed interface OutboxCommand extends QueueCommand {
         public Outcome<Topics> decide(Topics state, Moment moment) {
             Optional<Topic> found = state.topics.find(send.topic()).filter(one -> one.number() == topicNumber);
             if (found.isEmpty() || state.outbox.hasReceived(serial)) {
-                return Outcome.answered(Logs.DONE);
+                return UNCHANGED;
             }
             Outcome<Topics> stored = send.store(state, found.get(), moment);
             return stored instanceof Outcome.Logged<Topics> logged
@@ -120,9 +119,7 @@ public sealed interface OutboxCommand extends QueueCommand {
     record ReceiveParcel(SendOutbox.Serial serial, long confirmed) implements OutboxCommand {
         @Override
         public Outcome<Topics> decide(Topics state, Moment moment) {
-            return state.outbox.hasReceived(serial)
-                    ? Outcome.answered(Logs.DONE)
-                    : Outcome.logged(new OutboxEvent.ParcelReceived(this));
+            return state.outbox.hasReceived(serial) ? UNCHANGED : Outcome.logged(new OutboxEvent.ParcelReceived(this));
         }
     }
 
@@ -133,7 +130,7 @@ public sealed interface OutboxCommand extends QueueCommand {
         public Outcome<Topics> decide(Topics state, Moment moment) {
             return serials.stream().anyMatch(state.outbox::has)
                     ? Outcome.logged(new OutboxEvent.ParcelsConfirmed(this))
-                    : Outcome.answered(Logs.DONE);
+                    : UNCHANGED;
         }
     }
 
@@ -144,7 +141,7 @@ public sealed interface OutboxCommand extends QueueCommand {
         public Outcome<Topics> decide(Topics state, Moment moment) {
             return last.number() > state.outbox.to(last.log()).overdue()
                     ? Outcome.logged(new OutboxEvent.ParcelsOverdue(this))
-                    : Outcome.answered(Logs.DONE);
+                    : UNCHANGED;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.outbox;
 
 import io.windlass.base.wire.Sink;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.SendOutbox;
 import io.windlass.features.queue.state.Topics;
@@ -12,10 +11,6 @@ import java.util.List;
 
 /** The events of a send for several logs. */
 public sealed interface OutboxEvent extends QueueEvent {
-    @Override
-    default Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
-    }
 
     /** A request was accepted, and every log will get its messages. */
     @Message(value = 0x08D0, format = 3)

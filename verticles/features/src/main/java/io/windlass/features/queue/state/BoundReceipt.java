@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public record BoundReceipt(Receipt receipt, int topic) {
     /** The number in the receipts of format 2, which have none. */
-    public static final int ANY = 0;
+    private static final int ANY = 0;
 
     private static final Pattern FORM = Pattern.compile("^(.*)\\.([0-9]{1,9})$");
 
@@ -26,7 +26,7 @@ public record BoundReceipt(Receipt receipt, int topic) {
     }
 
     public String words() {
-        return topic == ANY ? receipt.words() : receipt.words() + "." + topic;
+        return receipt.words() + "." + topic;
     }
 
     public Broker.NamedPartition lane() {

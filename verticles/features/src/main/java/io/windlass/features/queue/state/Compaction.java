@@ -17,9 +17,11 @@ import io.windlass.kernel.record.RecordTable;
  */
 public record Compaction(
         TopicPartition.Id lane, Pass finished, Pass running, long bytes, long finishedAtNanos, long version) {
-    static final RecordTable<TopicPartition.Id, Compaction> ROWS = RecordTable.of(
-                    "compactions", TopicPartition.Id.class, Compaction.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    static final RecordTable<TopicPartition.Id, Compaction> ROWS = Topic.table(
+            "compactions",
+            TopicPartition.Id.class,
+            Compaction.class,
+            row -> row.lane().topic());
 
     /**
      * A pass over a lane.

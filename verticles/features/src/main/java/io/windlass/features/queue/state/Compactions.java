@@ -63,8 +63,6 @@ public final class Compactions {
     }
 
     void remove(TopicPartition.Id lane) {
-        if (rows.contains(lane)) {
-            rows.remove(lane);
-        }
+        rows.removeIfPresent(lane);
     }
 }

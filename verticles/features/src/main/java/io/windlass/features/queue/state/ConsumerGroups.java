@@ -92,14 +92,7 @@ public final class ConsumerGroups {
         members.put(member);
         Group.State state = group.state();
         put(group.withMembers(group.members().stream().map(renamed).toList())
-                .with(new Group.State(
-                        state.generation(),
-                        state.phase(),
-                        state.type(),
-                        state.protocol(),
-                        renamed.apply(state.leader()),
-                        state.deadlineAtNanos(),
-                        state.topicChanges())));
+                .with(state.with(state.type(), renamed.apply(state.leader()))));
     }
 
     public OpenKeys keys(Progress.Id id) {
@@ -109,9 +102,7 @@ public final class ConsumerGroups {
     /** Removes a progress, which must exist. */
     public void forget(Progress.Id id) {
         progress.remove(id);
-        if (openKeys.contains(id)) {
-            openKeys.remove(id);
-        }
+        openKeys.removeIfPresent(id);
     }
 
     /** Adds or updates {@code member} and starts a rebalance. */
@@ -209,15 +200,9 @@ public final class ConsumerGroups {
 
     /** The partitions in which a group has read; committed rows only. */
     public List<Broker.NamedPartition> lanesOf(Group group) {
-        List<Broker.NamedPartition> lanes = new ArrayList<>();
-        for (Progress one : progressOf(group)) {
-            int topic = one.id().topic();
-            topics.byNumber
-                    .between(topic, topic, 1)
-                    .forEach(found -> lanes.add(new Broker.NamedPartition(
-                            found.id().topic(), one.id().partition())));
-        }
-        return lanes;
+        return progressOf(group).stream()
+                .flatMap(one -> topics.name(one.id().lane()).stream())
+                .toList();
     }
 
     /**

@@ -16,8 +16,8 @@ import io.windlass.kernel.record.RecordTable;
  */
 public record DeadLetter(
         Id id, long number, String group, int deliveries, String reason, long diedAtNanos, long endsAtNanos) {
-    static final RecordTable<Id, DeadLetter> ROWS = RecordTable.of("dead-letters", Id.class, DeadLetter.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, DeadLetter> ROWS = Topic.table(
+            "dead-letters", Id.class, DeadLetter.class, row -> row.id().topic());
 
     private static final int NUMBER_BITS = 32;
     private static final long NUMBERS = (1L << NUMBER_BITS) - 1;

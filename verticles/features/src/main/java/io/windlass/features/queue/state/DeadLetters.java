@@ -35,8 +35,7 @@ public final class DeadLetters {
                 .orElse(0L);
         for (Span span : spans) {
             for (long offset = span.from(); offset < span.to(); offset++) {
-                int number = topics.next(Counter.DEAD_LETTERS);
-                topics.used(Counter.DEAD_LETTERS, number);
+                int number = topics.allocate(Counter.DEAD_LETTERS);
                 all.put(new DeadLetter(
                         new DeadLetter.Id(
                                 from.id().group(), from.id().topic(), from.id().partition(), offset),

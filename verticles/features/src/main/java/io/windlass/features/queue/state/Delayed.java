@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param sentId the {@code message_id} it came with, if any
  */
 public record Delayed(Id id, TopicPartition.Id lane, int bytes, long deliverAtNanos, Optional<SentId.Id> sentId) {
-    static final RecordTable<Id, Delayed> ROWS = RecordTable.of("delayed-messages", Id.class, Delayed.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    static final RecordTable<Id, Delayed> ROWS = Topic.table(
+            "delayed-messages", Id.class, Delayed.class, row -> row.lane().topic());
 
     private static final long DELIVERED = Long.MAX_VALUE;
 

@@ -74,6 +74,10 @@ public record Group(
             return in(Phase.EMPTY, timeNanos + IDLE_NANOS);
         }
 
+        public State with(String otherType, String otherLeader) {
+            return new State(generation, phase, otherType, protocol, otherLeader, deadlineAtNanos, topicChanges);
+        }
+
         public State in(Phase other, long deadline) {
             return new State(generation, other, type, protocol, leader, deadline, topicChanges);
         }

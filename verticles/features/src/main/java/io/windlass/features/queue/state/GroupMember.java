@@ -44,10 +44,7 @@ public record GroupMember(
 
     /** Returns a copy whose session was renewed at {@code timeNanos}. */
     public GroupMember seen(long timeNanos) {
-        return until(timeNanos + times.sessionNanos);
-    }
-
-    GroupMember until(long end) {
+        long end = timeNanos + times.sessionNanos;
         return new GroupMember(id, client, isByHttp, times, generation, protocols, assignment, end);
     }
 

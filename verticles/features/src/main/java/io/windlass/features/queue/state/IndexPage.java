@@ -4,8 +4,8 @@ import io.windlass.kernel.record.RecordTable;
 
 /** A page of the index of a lane. */
 record IndexPage(Id id, BatchLocations places) {
-    static final RecordTable<Id, IndexPage> ROWS = RecordTable.of("pages", Id.class, IndexPage.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, IndexPage> ROWS =
+            Topic.table("pages", Id.class, IndexPage.class, row -> row.id().topic());
 
     /** Identifies a page: the pages of a lane are numbered without gaps. */
     record Id(int topic, int partition, long number) {

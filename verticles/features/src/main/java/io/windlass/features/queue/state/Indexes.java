@@ -295,9 +295,7 @@ public final class Indexes {
 
     /** Removes the row of a batch that was delayed. */
     void forgetDelayed(BatchLocation place) {
-        if (delayed.contains(Delayed.Id.of(place))) {
-            delayed.remove(Delayed.Id.of(place));
-        }
+        delayed.removeIfPresent(Delayed.Id.of(place));
     }
 
     /** Removes the pages of a lane before the page {@code end}. */

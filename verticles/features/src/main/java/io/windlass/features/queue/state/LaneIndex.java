@@ -5,14 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** An immutable part of a lane's index, which a worker can read: its stored part and some pages. */
-public final class LaneIndex {
-    private final TopicPartition lane;
-    private final Optional<StoredIndex> stored;
-    private final List<BatchLocations> pages;
-    private final boolean isPartial;
-    private final long stableEnd;
-    private final long version;
+/**
+ * An immutable part of a lane's index, which a worker can read: its stored part and some pages.
+ *
+ * @param isPartial whether the partition has batches after the last page
+ * @param stableEnd the offset of the oldest open transaction, or else the end of the partition
+ */
+public record LaneIndex(
+        TopicPartition lane,
+        Optional<StoredIndex> stored,
+        List<BatchLocations> pages,
+        boolean isPartial,
+        long stableEnd,
+        long version) {
 
     /**
      * The batches that retention removes from the stored part.
@@ -23,43 +28,14 @@ public final class LaneIndex {
      */
     public record Expiry(BatchLocation first, long bytes, long version) {}
 
-    LaneIndex(
-            TopicPartition lane,
-            Optional<StoredIndex> stored,
-            List<BatchLocations> pages,
-            boolean isPartial,
-            long stableEnd,
-            long version) {
-        this.version = version;
-        this.stableEnd = stableEnd;
-        this.isPartial = isPartial;
-        this.lane = lane;
-        this.stored = stored;
-        this.pages = pages;
-    }
-
-    public TopicPartition lane() {
-        return lane;
-    }
-
     /** Whether a walk needs the log. */
     public boolean isStored() {
         return stored.isPresent();
     }
 
-    /** Whether the lane has batches after the last page. */
-    public boolean isPartial() {
-        return isPartial;
-    }
-
     /** The number of batches in its pages. */
     public int batches() {
         return pages.stream().mapToInt(BatchLocations::count).sum();
-    }
-
-    /** The offset of the oldest open transaction, or else the end of the lane. */
-    public long stableEnd() {
-        return stableEnd;
     }
 
     /**

@@ -62,7 +62,7 @@ public final class MessageIds {
     /** The committed topics whose older generation has expired. */
     public List<Topic.Id> due(Deadlines deadlines, int limit) {
         return byDueTime.due(deadlines, limit).stream()
-                .flatMap(one -> topics.byNumber.between(one.topic(), one.topic(), 1).stream())
+                .flatMap(one -> topics.numbered(one.topic()).stream())
                 .map(Topic::id)
                 .toList();
     }
@@ -93,7 +93,7 @@ public final class MessageIds {
     }
 
     void removed(Topic topic) {
-        window(topic).ifPresent(one -> windows.remove(one.topic()));
+        windows.removeIfPresent(topic.number());
     }
 
     /** The generations in a cut that are still looked up, under the name of their table. */

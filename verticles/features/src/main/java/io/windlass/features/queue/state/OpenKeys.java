@@ -20,9 +20,8 @@ import java.util.stream.Stream;
 public record OpenKeys(
         Progress.Id id,
         @Property(value = "The keys.", max = 2_000) List<Keyed> keys) {
-    static final RecordTable<Progress.Id, OpenKeys> ROWS = RecordTable.of(
-                    "open-keys", Progress.Id.class, OpenKeys.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Progress.Id, OpenKeys> ROWS = Topic.table(
+            "open-keys", Progress.Id.class, OpenKeys.class, row -> row.id().topic());
 
     /** The hash of a message without a key, which waits for no other. */
     public static final long NO_KEY = 0;

@@ -81,6 +81,6 @@ public final class OrphanSearch {
     }
 
     private boolean isDeleted(int topic) {
-        return topics.byNumber.between(topic, topic, 1).isEmpty();
+        return topics.numbered(topic).isEmpty();
     }
 }

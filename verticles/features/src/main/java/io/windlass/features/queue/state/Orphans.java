@@ -1,6 +1,5 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.kernel.record.Records;
 import java.util.List;
 
 /**
@@ -23,19 +22,11 @@ public record Orphans(
 
     /** Removes the rows that still exist. */
     public void remove(Topics state) {
-        remove(state.sentIds, sentIds);
-        remove(state.delayed, delayed);
-        remove(state.producers, producers);
-        remove(state.deadLetters.all, letters);
-        remove(state.readers.progress, progress);
-        remove(state.readers.openKeys, progress);
-    }
-
-    private static <K> void remove(Records<K, ?> rows, List<K> keys) {
-        for (K key : keys) {
-            if (rows.contains(key)) {
-                rows.remove(key);
-            }
-        }
+        sentIds.forEach(state.sentIds::removeIfPresent);
+        delayed.forEach(state.delayed::removeIfPresent);
+        producers.forEach(state.producers::removeIfPresent);
+        letters.forEach(state.deadLetters.all::removeIfPresent);
+        progress.forEach(state.readers.progress::removeIfPresent);
+        progress.forEach(state.readers.openKeys::removeIfPresent);
     }
 }

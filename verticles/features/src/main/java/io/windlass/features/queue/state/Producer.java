@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param usedAtNanos the time of the last batch
  */
 public record Producer(Id id, int epoch, List<Counted> batches, long usedAtNanos) {
-    static final RecordTable<Id, Producer> ROWS = RecordTable.of("queue-producers", Id.class, Producer.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, Producer> ROWS = Topic.table(
+            "queue-producers", Id.class, Producer.class, row -> row.id().topic());
 
     /** The maximum number of requests that a producer has in flight. */
     private static final int BATCHES_MAX = 5;

@@ -23,8 +23,8 @@ import java.util.Optional;
  */
 public record Progress(
         Id id, String group, long committed, long next, String note, long deadAtNanos, List<Span> spans) {
-    static final RecordTable<Id, Progress> ROWS = RecordTable.of("group-progress", Id.class, Progress.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, Progress> ROWS = Topic.table(
+            "group-progress", Id.class, Progress.class, row -> row.id().topic());
 
     /**
      * New messages are delivered only while fewer than this many are unacknowledged. One poll adds

@@ -36,6 +36,11 @@ public record Receipt(String topic, int partition, long offset, int delivery) {
                 .flatMap(state.readers.progress::find);
     }
 
+    /** The span in which {@code group} has this delivery open, if it still has. */
+    public Optional<Span> span(Topics state, Group group) {
+        return progress(state, group).flatMap(known -> known.open(offset, delivery));
+    }
+
     public Broker.NamedPartition lane() {
         return new Broker.NamedPartition(topic, partition);
     }

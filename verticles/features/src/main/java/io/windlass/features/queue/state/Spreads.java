@@ -83,7 +83,7 @@ public final class Spreads {
 
     private void share(Topic topic, int first, int logs) {
         shares.put(new Share(topic.number(), first, logs));
-        topics.used(Counter.SPREAD_NAMES, topics.next(Counter.SPREAD_NAMES));
+        topics.allocate(Counter.SPREAD_NAMES);
     }
 
     /** Notes a change for the other logs if this one is the home of a spread topic. */
@@ -92,13 +92,12 @@ public final class Spreads {
             return;
         }
         if (isHome(topic)) {
-            int number = topics.next(Counter.SPREAD_CHANGES);
-            topics.used(Counter.SPREAD_CHANGES, number);
+            int number = topics.allocate(Counter.SPREAD_CHANGES);
             changes.put(new Change(number, topic.id(), terms, topics.configs.of(topic)));
         }
         if (terms.isEmpty()) {
             shares.remove(topic.number());
-            topics.used(Counter.SPREAD_NAMES, topics.next(Counter.SPREAD_NAMES));
+            topics.allocate(Counter.SPREAD_NAMES);
         }
     }
 
@@ -185,6 +184,6 @@ public final class Spreads {
     }
 
     private int last(int kind) {
-        return topics.next(kind) - 1;
+        return (int) topics.count(kind);
     }
 }

@@ -27,9 +27,11 @@ public record StoredIndex(
     /** Eight roots on each of more levels than offsets can fill. */
     static final int ROOTS_MAX = IndexNode.CHILDREN * 20;
 
-    static final RecordTable<TopicPartition.Id, StoredIndex> ROWS = RecordTable.of(
-                    "stored-indexes", TopicPartition.Id.class, StoredIndex.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    static final RecordTable<TopicPartition.Id, StoredIndex> ROWS = Topic.table(
+            "stored-indexes",
+            TopicPartition.Id.class,
+            StoredIndex.class,
+            row -> row.lane().topic());
 
     IndexNode newest() {
         return roots.get(roots.size() - 1);

@@ -20,12 +20,16 @@ public final class TimeBounds {
     private static final int RUN_BATCHES = 256;
     private static final int RUNS_MAX = 256;
 
-    private static final RecordTable<TopicPartition.Id, Newest> NEWEST = RecordTable.of(
-                    "newest-timestamps", TopicPartition.Id.class, Newest.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
-    private static final RecordTable<TopicPartition.Id, Older> OLDER = RecordTable.of(
-                    "older-timestamps", TopicPartition.Id.class, Older.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
+    private static final RecordTable<TopicPartition.Id, Newest> NEWEST = Topic.table(
+            "newest-timestamps",
+            TopicPartition.Id.class,
+            Newest.class,
+            row -> row.lane().topic());
+    private static final RecordTable<TopicPartition.Id, Older> OLDER = Topic.table(
+            "older-timestamps",
+            TopicPartition.Id.class,
+            Older.class,
+            row -> row.lane().topic());
     static final List<RowType<?>> TABLES = List.of(NEWEST, OLDER);
 
     /** Later than any arrival, and far from an overflow. */
@@ -119,11 +123,7 @@ public final class TimeBounds {
     }
 
     void remove(TopicPartition.Id lane) {
-        if (newest.contains(lane)) {
-            newest.remove(lane);
-        }
-        if (older.contains(lane)) {
-            older.remove(lane);
-        }
+        newest.removeIfPresent(lane);
+        older.removeIfPresent(lane);
     }
 }

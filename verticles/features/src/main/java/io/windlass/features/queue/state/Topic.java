@@ -7,6 +7,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Tenant;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 
 /**
  * A topic: a row, and the body of answers.
@@ -27,6 +28,12 @@ public record Topic(Id id, int number, Terms terms) implements RecordDocument {
 
     /** The characters of names, as Kafka allows them. */
     public static final String NAME = "^[a-zA-Z0-9._-]{1,249}$";
+
+    /** A table whose rows belong to the topic with the number {@code topic}. */
+    static <K, R extends Record> RecordTable<K, R> table(
+            String name, Class<K> key, Class<R> row, ToIntFunction<R> topic) {
+        return RecordTable.of(name, key, row).ownedBy(ROWS, Topic::number, topic);
+    }
 
     /** Identifies a topic. */
     public record Id(

@@ -6,8 +6,7 @@ import io.windlass.kernel.table.TableSource;
 
 /** The {@link TopicConfig} of each topic that was created or changed in format 3. */
 public final class TopicConfigs {
-    static final RecordTable<Integer, Row> ROWS =
-            RecordTable.of("topic-configs", Integer.class, Row.class).ownedBy(Topic.ROWS, Topic::number, Row::topic);
+    static final RecordTable<Integer, Row> ROWS = Topic.table("topic-configs", Integer.class, Row.class, Row::topic);
 
     private final Records<Integer, Row> rows;
 
@@ -38,8 +37,6 @@ public final class TopicConfigs {
     }
 
     void remove(Topic topic) {
-        if (has(topic.number())) {
-            rows.remove(topic.number());
-        }
+        rows.removeIfPresent(topic.number());
     }
 }

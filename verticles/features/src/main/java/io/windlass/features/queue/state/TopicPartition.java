@@ -16,8 +16,8 @@ import io.windlass.kernel.record.RecordTable;
  */
 public record TopicPartition(
         Id id, long firstPage, long lastPage, long start, long end, long bytes, Keeping keeping, long dueAtNanos) {
-    static final RecordTable<Id, TopicPartition> ROWS = RecordTable.of("lanes", Id.class, TopicPartition.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().topic());
+    static final RecordTable<Id, TopicPartition> ROWS =
+            Topic.table("lanes", Id.class, TopicPartition.class, row -> row.id().topic());
 
     private static final long NEVER = Long.MAX_VALUE;
 

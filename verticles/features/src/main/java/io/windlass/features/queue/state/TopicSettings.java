@@ -1,6 +1,5 @@
 package io.windlass.features.queue.state;
 
-import io.windlass.features.queue.batch.Batch;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.TopicCatalog;
 import java.util.List;
@@ -64,13 +63,5 @@ public record TopicSettings(Topic.Retention retention, TopicConfig config) {
                 new TopicConfig(all.entrySet().stream()
                         .map(one -> new TopicConfig.Entry(one.getKey(), one.getValue()))
                         .toList()));
-    }
-
-    /** Whether a topic of format 2 does the same, but for a retention that is rounded up. */
-    public boolean fitsFormat2() {
-        return config.isDeleting()
-                && !config.isCompacted()
-                && !config.isLogAppendTime()
-                && config.maxMessageBytes() == Batch.BYTES_MAX;
     }
 }

@@ -99,7 +99,7 @@ public final class Topics {
         this.deadLetters = new DeadLetters(source, this);
     }
 
-    private long count(int kind) {
+    long count(int kind) {
         return counters.find(kind).map(Counter::value).orElse(0L);
     }
 
@@ -113,6 +113,13 @@ public final class Topics {
         if (number > count(kind)) {
             counters.put(new Counter(kind, number));
         }
+    }
+
+    /** Allocates the next number of a {@link Counter}. */
+    int allocate(int kind) {
+        int number = next(kind);
+        used(kind, number);
+        return number;
     }
 
     /** A version that increases when a topic is created, deleted or given more partitions. */
@@ -132,7 +139,7 @@ public final class Topics {
         if (before.isEmpty()
                 || before.get().terms().partitions() < topic.terms().partitions()) {
             used(Counter.TOPICS, topic.number());
-            used(Counter.CHANGES, next(Counter.CHANGES));
+            allocate(Counter.CHANGES);
         }
         TopicPartition.Keeping keeping = keeping(topic);
         lanes(topic).forEach(lane -> lanes.put(lane.with(keeping, indexes.oldest(lane))));
@@ -151,18 +158,13 @@ public final class Topics {
         messageIds.removed(topic);
         configs.remove(topic);
         spreads.changed(topic, Optional.empty());
-        used(Counter.CHANGES, next(Counter.CHANGES));
+        allocate(Counter.CHANGES);
         for (TopicPartition lane : lanes(topic).toList()) {
             timestamps.remove(lane.id());
-            if (purges.contains(lane.id())) {
-                purges.remove(lane.id());
-            }
+            purges.removeIfPresent(lane.id());
             compactions.remove(lane.id());
             if (lane.isEmpty()) {
-                IndexPage.Id last = IndexPage.Id.of(lane.id(), lane.lastPage());
-                if (pages.contains(last)) {
-                    pages.remove(last);
-                }
+                pages.removeIfPresent(IndexPage.Id.of(lane.id(), lane.lastPage()));
                 lanes.remove(lane.id());
             } else {
                 lanes.put(lane.with(lane.keeping().deleted(), indexes.oldest(lane)));
@@ -212,10 +214,14 @@ public final class Topics {
         return lanes.find(id);
     }
 
+    /** The topic with a number; committed rows only. */
+    Optional<Topic> numbered(int number) {
+        return byNumber.between(number, number, 1).stream().findFirst();
+    }
+
     /** The name of a lane whose topic exists; committed rows only. */
     public Optional<Broker.NamedPartition> name(TopicPartition.Id lane) {
-        return byNumber.between(lane.topic(), lane.topic(), 1).stream()
-                .findFirst()
+        return numbered(lane.topic())
                 .map(topic -> new Broker.NamedPartition(topic.id().topic(), lane.partition()));
     }
 

@@ -21,16 +21,22 @@ public final class Transactions {
     /** With the three other tags, as many as the index can tell apart. */
     private static final int WRITERS_MAX = 1_000;
 
-    private static final RecordTable<TopicPartition.Id, Writers> WRITERS = RecordTable.of(
-                    "open-transactions", TopicPartition.Id.class, Writers.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.lane().topic());
-    private static final RecordTable<Staged.Id, Staged> STAGED = RecordTable.of(
-                    "staged-offsets", Staged.Id.class, Staged.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.id().progress().topic());
+    private static final RecordTable<TopicPartition.Id, Writers> WRITERS = Topic.table(
+            "open-transactions",
+            TopicPartition.Id.class,
+            Writers.class,
+            row -> row.lane().topic());
+    private static final RecordTable<Staged.Id, Staged> STAGED = Topic.table(
+            "staged-offsets",
+            Staged.Id.class,
+            Staged.class,
+            row -> row.id().progress().topic());
 
-    private static final RecordTable<Progress.Id, Committers> COMMITTERS = RecordTable.of(
-                    "offset-committers", Progress.Id.class, Committers.class)
-            .ownedBy(Topic.ROWS, Topic::number, row -> row.progress().topic());
+    private static final RecordTable<Progress.Id, Committers> COMMITTERS = Topic.table(
+            "offset-committers",
+            Progress.Id.class,
+            Committers.class,
+            row -> row.progress().topic());
 
     static final List<RowType<?>> TABLES = List.of(Transaction.ROWS, Enlistment.ROWS, WRITERS, STAGED, COMMITTERS);
 

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
@@ -17,6 +16,6 @@ public record ConfirmCopies(int log, int number) implements FreeingCommand {
     public Outcome<Topics> decide(Topics state, Moment moment) {
         return state.spreads.others().anyMatch(other -> other == log) && number > state.spreads.copiedTo(log)
                 ? Outcome.logged(new CopiesConfirmed(this))
-                : Outcome.answered(Logs.DONE);
+                : UNCHANGED;
     }
 }

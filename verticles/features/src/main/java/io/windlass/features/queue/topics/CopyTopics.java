@@ -1,7 +1,6 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Spreads;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -20,7 +19,7 @@ import java.util.List;
 public record CopyTopics(int home, int log, int logs, List<Spreads.Change> changes) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return missing(state).isEmpty() ? Outcome.answered(Logs.DONE) : Outcome.logged(new TopicsCopied(this));
+        return missing(state).isEmpty() ? UNCHANGED : Outcome.logged(new TopicsCopied(this));
     }
 
     List<Spreads.Change> missing(Topics state) {

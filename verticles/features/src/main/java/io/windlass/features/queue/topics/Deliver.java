@@ -4,7 +4,6 @@ import io.windlass.features.queue.state.Delayed;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -20,7 +19,7 @@ public record Deliver(Delayed.Id id) implements FreeingCommand {
     public Outcome<Topics> decide(Topics state, Moment moment) {
         Optional<Delayed> found = state.delayed.find(id);
         if (found.isEmpty() || found.get().deliverAtNanos() > moment.timeNanos()) {
-            return Outcome.answered(Answer.done(out -> {}));
+            return UNCHANGED;
         }
         long offset = state.lane(found.get().lane())
                 .filter(lane -> !lane.keeping().isDeleted())

@@ -3,7 +3,6 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Producer;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -23,8 +22,6 @@ public record ForgetProducers(List<Producer.Id> ids) implements FreeingCommand {
                         .filter(one -> one.usedAtNanos() <= before)
                         .isPresent())
                 .toList();
-        return idle.isEmpty()
-                ? Outcome.answered(Answer.done(out -> {}))
-                : Outcome.logged(new ProducersForgotten(this, idle));
+        return idle.isEmpty() ? UNCHANGED : Outcome.logged(new ProducersForgotten(this, idle));
     }
 }

@@ -3,7 +3,6 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.SentId;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -20,8 +19,6 @@ public record ForgetSentIds(List<SentId.Id> ids) implements FreeingCommand {
                         .filter(one -> one.hasEnded(moment))
                         .isPresent())
                 .toList();
-        return over.isEmpty()
-                ? Outcome.answered(Answer.done(out -> {}))
-                : Outcome.logged(new SentIdsForgotten(this, over));
+        return over.isEmpty() ? UNCHANGED : Outcome.logged(new SentIdsForgotten(this, over));
     }
 }

@@ -1,10 +1,8 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.Indexes;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -14,10 +12,5 @@ public record IndexStored(StoreIndex cause, Indexes.NewNode made) implements Que
     @Override
     public void evolve(Topics state, Moment moment) {
         state.indexes.store(state.lane(cause.lane()).orElseThrow(), made);
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

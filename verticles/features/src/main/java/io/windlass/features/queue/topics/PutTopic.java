@@ -13,7 +13,9 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
-/** Creates a topic or changes its terms in format 2; see {@link ConfigureTopic}. */
+/**
+ * Creates or changes the mirror of a topic in an external Kafka. In format 2 it did the work of {@link ConfigureTopic}.
+ */
 @Message(value = 0x0801, format = 2)
 public record PutTopic(
         Topic.Id id,

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Orphans;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -13,6 +12,6 @@ import io.windlass.kernel.rule.Outcome;
 public record RemoveOrphans(Orphans orphans) implements FreeingCommand {
     @Override
     public Outcome<Topics> decide(Topics state, Moment moment) {
-        return orphans.exist(state) ? Outcome.logged(new OrphansRemoved(this)) : Outcome.answered(Logs.DONE);
+        return orphans.exist(state) ? Outcome.logged(new OrphansRemoved(this)) : UNCHANGED;
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -18,6 +17,6 @@ public record StoreIndex(TopicPartition.Id lane) implements FreeingCommand {
         return state.lane(lane)
                 .flatMap(found -> state.indexes.next(found, moment.sequence()))
                 .map(made -> Outcome.logged(new IndexStored(this, made)))
-                .orElseGet(() -> Outcome.answered(Logs.DONE));
+                .orElse(UNCHANGED);
     }
 }

@@ -1,9 +1,7 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -13,10 +11,5 @@ public record StoredTrimmed(TrimStored cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         state.indexes.trim(state.lane(cause.lane()).orElseThrow(), cause.expiry());
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

@@ -11,7 +11,6 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -50,11 +49,7 @@ public final class TopicPlans {
                 intent(change.id(), command.apply(1), logs -> spread(change.id(), command.apply(logs)));
         return count -> change.fault()
                 .<Plan.Step<Topics>>map(Plan.Done::new)
-                .orElseGet(() -> new Plan.Execute<>(
-                        intent,
-                        answer -> answer.equals(FormatFeature.TOO_NEW) && tags.isEmpty()
-                                ? read(change, count, TopicPlans::inFormat2)
-                                : new Plan.Done<>(answer)));
+                .orElseGet(() -> new Plan.Execute<>(intent, Plan.Done::new));
     }
 
     /** Tells whether a change would be refused. */
@@ -72,19 +67,6 @@ public final class TopicPlans {
                         Topic.Id::topic,
                         ConfiguredTopic.Find::new,
                         found -> change.over(found.get(0), Plan.Done::new, then));
-    }
-
-    /** During an upgrade a topic has no config, and a new one stays in its home. */
-    private static Plan.Step<Topics> inFormat2(ConfiguredTopic after) {
-        Topic.Terms terms = after.topic().terms();
-        PutTopic put = new PutTopic(
-                after.topic().id(),
-                Optional.of(terms.partitions()),
-                terms.retention(),
-                Optional.of(terms.maxDeliveries()));
-        return after.settings().fitsFormat2()
-                ? execute(put.id(), put, Plan.Done::new)
-                : new Plan.Done<>(FormatFeature.TOO_NEW);
     }
 
     private static Plan.Step<Topics> spread(Topic.Id id, Command<Topics> command) {

@@ -1,9 +1,7 @@
 package io.windlass.features.queue.topics;
 
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 
@@ -13,10 +11,5 @@ public record TopicsCopied(CopyTopics cause) implements QueueEvent {
     @Override
     public void evolve(Topics state, Moment moment) {
         cause.missing(state).forEach(change -> state.spreads.copy(change, cause.home(), cause.log(), cause.logs()));
-    }
-
-    @Override
-    public Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
     }
 }

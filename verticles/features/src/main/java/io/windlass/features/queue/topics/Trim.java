@@ -3,7 +3,6 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -17,8 +16,6 @@ public record Trim(TopicPartition.Id lane) implements FreeingCommand {
         Optional<TopicPartition> found = state.lane(lane);
         long start =
                 found.map(one -> state.expiredBefore(one, moment.timeNanos())).orElse(0L);
-        return found.isPresent() && start > found.get().start()
-                ? Outcome.logged(new Trimmed(this, start))
-                : Outcome.answered(Answer.done(out -> {}));
+        return found.isPresent() && start > found.get().start() ? Outcome.logged(new Trimmed(this, start)) : UNCHANGED;
     }
 }

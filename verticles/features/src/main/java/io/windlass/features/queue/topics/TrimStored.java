@@ -2,7 +2,6 @@ package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.LaneIndex;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.query.LoggedEvents;
@@ -32,8 +31,6 @@ public record TrimStored(TopicPartition.Id lane, long start, TopicPartition.Keep
                 .filter(found -> found.start() == start && found.keeping().equals(keeping))
                 .filter(found -> state.compactions.of(found).version() == expiry.version())
                 .isPresent();
-        return isUnchanged && expiry.first().offset() > start
-                ? Outcome.logged(new StoredTrimmed(this))
-                : Outcome.answered(Logs.DONE);
+        return isUnchanged && expiry.first().offset() > start ? Outcome.logged(new StoredTrimmed(this)) : UNCHANGED;
     }
 }

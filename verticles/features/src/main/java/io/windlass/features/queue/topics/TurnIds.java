@@ -1,7 +1,6 @@
 package io.windlass.features.queue.topics;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.record.Message;
@@ -20,6 +19,6 @@ public record TurnIds(Topic.Id topic) implements FreeingCommand {
                         .filter(found -> state.messageIds.needsTurn(found, moment.timeNanos()))
                         .isPresent()
                 ? Outcome.logged(new IdsTurned(this))
-                : Outcome.answered(Logs.DONE);
+                : UNCHANGED;
     }
 }

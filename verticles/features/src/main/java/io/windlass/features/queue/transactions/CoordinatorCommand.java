@@ -1,7 +1,6 @@
 package io.windlass.features.queue.transactions;
 
 import io.windlass.features.queue.state.FreeingCommand;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.QueueRejection;
@@ -70,7 +69,7 @@ public sealed interface CoordinatorCommand extends QueueCommand {
             }
             if (found.isEmpty() || next.epoch() > EPOCH_MAX) {
                 if (producer < 0) {
-                    return Outcome.answered(Logs.DONE);
+                    return UNCHANGED;
                 }
                 next = new Session(producer, 0);
             }
@@ -149,7 +148,7 @@ public sealed interface CoordinatorCommand extends QueueCommand {
                                     moment,
                                     event)
                             : Outcome.<Topics>logged(event.apply(Transaction.unused(id))))
-                    .orElseGet(() -> Outcome.answered(Logs.DONE));
+                    .orElse(UNCHANGED);
         }
     }
 
@@ -171,7 +170,7 @@ public sealed interface CoordinatorCommand extends QueueCommand {
                             && logs.stream().anyMatch(row.logs()::contains))
                     .map(row -> Outcome.<Topics>logged(new CoordinatorEvent.MarkersConfirmed(
                             this, row.ended(row.phase(), logs, moment.timeNanos()))))
-                    .orElseGet(() -> Outcome.answered(Logs.DONE));
+                    .orElse(UNCHANGED);
         }
     }
 

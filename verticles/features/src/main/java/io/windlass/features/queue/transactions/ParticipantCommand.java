@@ -3,7 +3,6 @@ package io.windlass.features.queue.transactions;
 import io.windlass.features.queue.state.Enlistment;
 import io.windlass.features.queue.state.FreeingCommand;
 import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.QueueCommand;
 import io.windlass.features.queue.state.QueueRejection;
@@ -45,7 +44,7 @@ public sealed interface ParticipantCommand extends QueueCommand {
             return state.transactions
                     .refusal(id, epoch)
                     .map(Outcome::<Topics>refused)
-                    .orElseGet(() -> Outcome.answered(Logs.DONE));
+                    .orElse(UNCHANGED);
         }
     }
 
@@ -117,7 +116,7 @@ public sealed interface ParticipantCommand extends QueueCommand {
             Optional<Enlistment> row = state.transactions.enlistments.find(id);
             if (row.filter(one -> one.serial() > serial || (one.serial() == serial && !one.isOpen()))
                     .isPresent()) {
-                return Outcome.answered(Logs.DONE);
+                return UNCHANGED;
             }
             List<ParticipantEvent.Marker> markers = row.stream()
                     .flatMap(one -> one.lanes().stream())
@@ -143,7 +142,7 @@ public sealed interface ParticipantCommand extends QueueCommand {
                             .filter(row -> row.endsAtNanos() <= moment.timeNanos())
                             .isPresent()
                     ? Outcome.logged(new ParticipantEvent.EnlistmentForgotten(this))
-                    : Outcome.answered(Logs.DONE);
+                    : UNCHANGED;
         }
     }
 }

@@ -5,23 +5,17 @@ import io.windlass.features.queue.batch.EmptyBatches;
 import io.windlass.features.queue.batch.LoggedBatch;
 import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.Enlistment;
-import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueEvent;
 import io.windlass.features.queue.state.RetainedMessages;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.BatchEvent;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 
 /** The events of a log that has messages or offsets of a transaction. */
 public sealed interface ParticipantEvent extends QueueEvent {
-    @Override
-    default Answer answer(Topics state, Moment moment) {
-        return Logs.DONE;
-    }
 
     /** A transaction may write to this log. */
     @Message(value = 0x08C6, format = 3)

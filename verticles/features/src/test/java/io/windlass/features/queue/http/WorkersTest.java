@@ -5,17 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.features.queue.QueueFeature;
 import io.windlass.features.queue.Shop;
-import io.windlass.features.queue.state.Group;
-import io.windlass.features.queue.state.Sharing;
-import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
-import io.windlass.kernel.feature.contract.Plans;
-import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.feature.contract.Seeds;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -182,14 +175,6 @@ class WorkersTest {
     }
 
     @Test
-    void duringAnUpgradeReceiptsHaveTheReleasedFormAndSharingIsRefused() {
-        send("a1");
-
-        assertEquals("STARTING", inFormat2(Sharing.MESSAGES));
-        assertEquals(Map.of("a1", "orders-0-0-1"), given(inFormat2(Sharing.PARTITIONS)));
-    }
-
-    @Test
     void keysKeepTheirOrderInAllLogsOfASpreadTopic() {
         CalledGroup<Topics> logs =
                 CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3).withSpreadPlans();
@@ -219,15 +204,6 @@ class WorkersTest {
         assertEquals(Set.of("v0", "v1", "v2"), first.keySet());
         assertEquals(Set.of("v3", "v4", "v5"), poll.get().keySet());
         assertEquals(1, JsonText.of(logs.call("GET /v1/groups")).split("member_count", -1).length - 1);
-    }
-
-    private String inFormat2(Sharing share) {
-        var read = (Read.Good<Request>) ReadRequest.read(0, SpreadTopics.NONE, List.of(), Map.of());
-        Request client = ((ReadRequest) read.value()).inFormat(2);
-        PollRequest request =
-                new PollRequest(new Group.Id(0, "shipping"), "m1", List.of("orders"), 9, 0, 30, false, share);
-        return JsonText.of(Plans.run(
-                Poll.plan(request, new LogSource(Unpacker.NONE), SpreadTopics.NONE, client), List.of(shop.live())));
     }
 
     /** The first letter of a value is its key. */

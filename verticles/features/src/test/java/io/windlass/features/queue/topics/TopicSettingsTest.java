@@ -20,7 +20,6 @@ import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.NoTables;
 import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.TopicCatalog;
 import io.windlass.kernel.spi.queue.TopicCatalog.Edit;
@@ -166,16 +165,6 @@ class TopicSettingsTest {
     }
 
     @Test
-    void duringAnUpgradeTopicsWorkAsReleasedAndNewSettingsAreRefused() {
-        assertEquals(FormatFeature.TOO_NEW, inFormat2(Mode.CREATE, set("cleanup.policy", "compact")));
-
-        inFormat2(Mode.CREATE, set("retention.ms", 1_000), set("segment.bytes", 100), set("cleanup.policy", "delete"));
-        inFormat2(Mode.ALTER, set("retention.bytes", 7));
-
-        assertEquals(Map.of("retention.ms", "3600000", "retention.bytes", "7"), config());
-    }
-
-    @Test
     void everyLogOfASpreadTopicHasItsConfig() {
         CalledGroup<Topics> logs =
                 CalledGroup.of(new QueueFeature(Unpacker.NONE, true), 3).withSpreadPlans();
@@ -204,14 +193,6 @@ class TopicSettingsTest {
 
     private Answer change(Mode mode, Edit... edits) {
         return Plans.run(plan(mode, edits), List.of(shop.live()));
-    }
-
-    private Answer inFormat2(Mode mode, Edit... edits) {
-        CalledGroup<Topics> log = new CalledGroup<>(new QueueFeature(Unpacker.NONE), List.of(shop.live()));
-        return Plans.run(
-                plan(mode, edits).begin(1),
-                log,
-                intent -> intent.command() instanceof PutTopic ? log.submit(intent) : FormatFeature.TOO_NEW);
     }
 
     private List<TopicCatalog.TopicState> topics() {
