@@ -3,6 +3,7 @@ package io.windlass.server.walls;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.record.Message;
 import io.windlass.server.systems.Features;
 import java.util.List;
@@ -51,6 +52,18 @@ class ArchitectureTest {
         Walls.assertNoBreach(
                 "a feature lists each of its messages",
                 declared.stream().filter(name -> !listed.contains(name)).toList());
+    }
+
+    /** An errand needs its own outbox, confirmation and check for duplicates. Format 3 stores those of five. */
+    @Test
+    void aNewMessageToAPartitionGoesOnAChannel() {
+        Set<String> released = Set.of("FriendsTimers", "Winners", "TopicPlans", "TransactionTimers", "OutboxTimers");
+        Walls.assertNoBreach(
+                "only released exchanges are errands; instead: Channels.send",
+                WINDLASS.get(Errand.class).getConstructorCallsToSelf().stream()
+                        .filter(call -> !released.contains(call.getOriginOwner().getSimpleName()))
+                        .map(call -> call.getDescription())
+                        .toList());
     }
 
     @Test

@@ -10,6 +10,9 @@ import io.windlass.kernel.rule.Command;
  * <p>The command is resent until then, so it must be idempotent: a duplicate must change nothing
  * and still be accepted.
  *
+ * <p>Errands remain for the exchanges whose outboxes and confirmations format 3 stores. A new one uses a {@linkplain
+ * io.windlass.kernel.channel channel}, which brings both.
+ *
  * @param to the receiving partition
  * @param command the command for the receiver
  * @param from the sending partition

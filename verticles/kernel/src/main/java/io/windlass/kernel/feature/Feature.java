@@ -142,7 +142,7 @@ public interface Feature<S> extends FeatureApi<S>, BatchPlans<S> {
         return Optional.empty();
     }
 
-    /** The pending {@link Errand commands for other partitions}. Asked like {@link #due}. */
+    /** The pending {@link Errand commands for other partitions}, of format 3 only. Asked like {@link #due}. */
     default List<Errand<S>> errands(S committed) {
         return List.of();
     }
