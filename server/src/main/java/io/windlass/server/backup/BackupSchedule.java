@@ -3,6 +3,7 @@ package io.windlass.server.backup;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.windlass.base.retry.Backoff;
 import io.windlass.edge.store.ObjectStores;
 import io.windlass.server.config.StoreConfig;
 import java.io.IOException;
@@ -23,8 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
-    private static final long FIRST_RETRY_MILLIS = 15_000;
-    private static final long LAST_RETRY_MILLIS = 900_000;
+    private static final Backoff BACKOFF = new Backoff(15_000, 900_000);
 
     private final Optional<StoreConfig.Schedule> schedule;
     private final ObjectStores stores;
@@ -111,7 +111,7 @@ final class BackupSchedule {
         try {
             nextLook = makeIfDue(schedule.get(), now);
         } catch (IOException | RuntimeException e) {
-            long pause = Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(failuresInARow.get(), 10));
+            long pause = BACKOFF.millis(failuresInARow.intValue() + 1);
             nextLook = clock.getAsLong() + pause;
             failed("the scheduled backup has failed, and is tried again in " + pause / 1_000 + " s", e);
         }
@@ -136,7 +136,7 @@ final class BackupSchedule {
         Optional<Lease> taken =
                 Lease.take(repository.store(), Lease.Work.BACKUP, EnumSet.allOf(Lease.Work.class), clock);
         if (taken.isEmpty()) {
-            return now + FIRST_RETRY_MILLIS;
+            return now + BACKOFF.firstMillis();
         }
         BackupRun.Made made;
         try (Lease lease = taken.get()) {

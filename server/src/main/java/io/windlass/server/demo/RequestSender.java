@@ -3,6 +3,7 @@ package io.windlass.server.demo;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
+import io.windlass.base.retry.Backoff;
 import io.windlass.server.nodeapi.NodeApi;
 import java.util.function.Consumer;
 
@@ -12,8 +13,7 @@ import java.util.function.Consumer;
  */
 final class RequestSender {
     private static final int TRIES = 10;
-    private static final long DELAY_MILLIS = 50;
-    private static final long DELAY_MILLIS_MAX = 5_000;
+    private static final Backoff BACKOFF = new Backoff(50, 5_000);
     private static final int PROBLEM = 400;
 
     private final Vertx vertx;
@@ -54,8 +54,7 @@ final class RequestSender {
             parcel.onVerdict.accept(new Verdict(Verdict.Kind.UNDELIVERED, code));
             return;
         }
-        long delay = Math.min(DELAY_MILLIS_MAX, DELAY_MILLIS << (tries - 1));
-        vertx.setTimer(delay, timer -> send(parcel, tries + 1));
+        vertx.setTimer(BACKOFF.millis(tries), timer -> send(parcel, tries + 1));
     }
 
     private static String code(NodeApi.Response response) {

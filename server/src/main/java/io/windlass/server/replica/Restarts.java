@@ -1,5 +1,6 @@
 package io.windlass.server.replica;
 
+import io.windlass.base.retry.Backoff;
 import java.time.Duration;
 
 /**
@@ -8,12 +9,12 @@ import java.time.Duration;
  */
 public final class Restarts {
     static final Duration PAUSE = Duration.ofSeconds(1);
-    static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = new Backoff(PAUSE.toMillis(), 60_000);
 
     /** A partition that ran for this time starts with the shortest pause again. */
     static final Duration STEADY = Duration.ofMinutes(5);
 
-    private Duration next = PAUSE;
+    private int failures;
     private long recoveredNanos;
     private boolean isRunning;
 
@@ -26,12 +27,9 @@ public final class Restarts {
     /** Records a failure at the monotonic time {@code nowNanos} and returns the restart delay. */
     public Duration failed(long nowNanos) {
         if (isRunning && nowNanos - recoveredNanos >= STEADY.toNanos()) {
-            next = PAUSE;
+            failures = 0;
         }
         isRunning = false;
-        Duration pause = next;
-        Duration twice = pause.multipliedBy(2);
-        next = twice.compareTo(PAUSE_MAX) < 0 ? twice : PAUSE_MAX;
-        return pause;
+        return Duration.ofMillis(BACKOFF.millis(++failures));
     }
 }

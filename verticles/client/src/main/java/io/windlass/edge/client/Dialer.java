@@ -6,10 +6,8 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SocketAddress;
-import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.Moved;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Keeps a client connected: holds the current link, reconnects when it fails, and prefers the node
@@ -142,6 +140,6 @@ final class Dialer implements Link.Owner {
 
     private void dialLater() {
         failures++;
-        vertx.setTimer(Backoff.OF_CLIENTS.millis(failures, ThreadLocalRandom.current()::nextLong), timer -> dial());
+        vertx.setTimer(Dispatch.pauseMillis(failures), timer -> dial());
     }
 }

@@ -1,7 +1,6 @@
 package io.windlass.edge.client;
 
 import io.vertx.core.Vertx;
-import io.windlass.base.retry.Backoff;
 import io.windlass.edge.client.ClientException.Kind;
 import java.util.ArrayDeque;
 import java.util.concurrent.ThreadLocalRandom;
@@ -36,9 +35,18 @@ final class Dispatch {
         onReady.run();
     }
 
+    /**
+     * The pause after {@code failed} attempts: it doubles from 10 ms to a second, and half of it is random. The
+     * client's jar runs without the kernel, which has {@code Backoff}.
+     */
+    static long pauseMillis(int failed) {
+        long half = Math.min(500, 5L << Math.max(0, Math.min(failed - 1, 10)));
+        return half + ThreadLocalRandom.current().nextLong(half + 1);
+    }
+
     /** Requeues {@code task} after the backoff for {@code failed} attempts. */
     void later(Task task, int failed) {
-        vertx.setTimer(Backoff.OF_CLIENTS.millis(failed, ThreadLocalRandom.current()::nextLong), timer -> again(task));
+        vertx.setTimer(pauseMillis(failed), timer -> again(task));
     }
 
     /** Marks {@code task} as answered; false if it has already ended. */

@@ -1,7 +1,6 @@
 package io.windlass.edge.client;
 
 import io.vertx.core.Vertx;
-import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.PackedReplies;
 import io.windlass.edge.binary.TransferFrame;
 import io.windlass.edge.binary.TransferResult;
@@ -9,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
@@ -174,9 +172,7 @@ final class Singles {
             for (Single single : again) {
                 attempts = Math.max(attempts, single.attempts());
             }
-            vertx.setTimer(
-                    Backoff.OF_CLIENTS.millis(attempts, ThreadLocalRandom.current()::nextLong),
-                    timer -> again.forEach(onRetry));
+            vertx.setTimer(Dispatch.pauseMillis(attempts), timer -> again.forEach(onRetry));
         }
     }
 }

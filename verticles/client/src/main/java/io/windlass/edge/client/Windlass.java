@@ -7,14 +7,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.windlass.base.retry.Backoff;
 import io.windlass.edge.binary.TransferResult;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -91,7 +89,7 @@ public final class Windlass implements AutoCloseable {
 
     private static Future<Client> attempt(Vertx vertx, ClientOptions options, long endNanos, int attempt) {
         return Client.connect(vertx, options).recover(why -> {
-            long pause = Backoff.OF_CLIENTS.millis(attempt, ThreadLocalRandom.current()::nextLong);
+            long pause = Dispatch.pauseMillis(attempt);
             if (System.nanoTime() + pause * 1_000_000 > endNanos) {
                 return Future.failedFuture(why);
             }

@@ -1,5 +1,6 @@
 package io.windlass.features.webhooks;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.features.webhooks.Delivery.Status;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Retry;
@@ -13,7 +14,7 @@ import java.time.Duration;
 /** The events of webhooks. Numbers 0x0A81 to 0x0AFF, never reused. */
 sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
     /** Retries for three days, backing off from 5 seconds to four hours. */
-    Retry.Plan PLAN = new Retry.Plan(5_000_000_000L, 4 * 3_600_000_000_000L, 1_000, 3 * 86_400_000_000_000L);
+    Retry.Plan PLAN = new Retry.Plan(new Backoff(5_000, 14_400_000), 1_000, 3 * 86_400_000_000_000L);
 
     /**
      * A webhook was stored.

@@ -1,5 +1,7 @@
 package io.windlass.kernel.effect;
 
+import io.windlass.base.retry.Backoff;
+
 /**
  * The retry state of an outbound request, stored in the request's row.
  *
@@ -12,20 +14,12 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
     public static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * An exponential backoff policy: each pause is twice the previous one.
+     * The pauses and the limits of the attempts.
      *
-     * @param firstNanos the first pause
-     * @param mostNanos the longest pause
      * @param attemptsMax the maximum number of attempts
      * @param totalNanos the maximum total time before the request is abandoned
      */
-    public record Plan(long firstNanos, long mostNanos, int attemptsMax, long totalNanos) {
-        /** The pause after {@code attempts} earlier attempts. */
-        public long pauseNanos(int attempts) {
-            int doublings = Math.min(attempts, Long.numberOfLeadingZeros(firstNanos) - 1);
-            return Math.min(firstNanos << doublings, mostNanos);
-        }
-    }
+    public record Plan(Backoff backoff, int attemptsMax, long totalNanos) {}
 
     /** The state of a new request, which is due immediately. */
     public static Retry now(long nowNanos) {
@@ -34,7 +28,7 @@ public record Retry(int attempts, long firstNanos, long nextNanos) {
 
     /** The state after a failed attempt. */
     public Retry again(long nowNanos, Plan plan) {
-        long pause = plan.pauseNanos(attempts);
+        long pause = plan.backoff.nanos(attempts + 1);
         boolean isOver = attempts + 1 >= plan.attemptsMax() || nowNanos + pause - firstNanos > plan.totalNanos();
         return new Retry(attempts + 1, firstNanos, isOver ? NEVER : nowNanos + pause);
     }

@@ -1,5 +1,6 @@
 package io.windlass.kernel.raft;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
@@ -21,7 +22,7 @@ import java.util.function.Consumer;
  */
 final class Fetcher {
     /** Doubles with each attempt, so that a slow link is not flooded with answers. */
-    private static final long WAIT_NANOS = 250_000_000L;
+    private static final Backoff WAIT = new Backoff(250, 2_000);
 
     private static final int ATTEMPTS = 4;
 
@@ -65,7 +66,7 @@ final class Fetcher {
             finish(id, Optional.empty());
         } else if (waiting.containsKey(id)) {
             world.link().send(node, message);
-            loop.schedule(() -> send(node, id, message, attempt + 1), WAIT_NANOS << attempt);
+            loop.schedule(() -> send(node, id, message, attempt + 1), WAIT.nanos(attempt + 1));
         }
     }
 

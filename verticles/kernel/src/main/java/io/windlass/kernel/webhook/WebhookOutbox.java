@@ -1,5 +1,6 @@
 package io.windlass.kernel.webhook;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.CallResult;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Records;
@@ -14,7 +15,7 @@ import java.util.List;
  * @param <R> the row
  */
 public final class WebhookOutbox<K, R extends Record & WebhookOutbox.Pending<R>> {
-    private static final Retry.Plan PLAN = new Retry.Plan(1_000_000_000L, 600_000_000_000L, 200, 86_400_000_000_000L);
+    private static final Retry.Plan PLAN = new Retry.Plan(new Backoff(1_000, 600_000), 200, 86_400_000_000_000L);
 
     private final Records<K, R> rows;
     private final SortedRecords<R> byTime;

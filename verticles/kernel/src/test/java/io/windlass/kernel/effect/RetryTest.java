@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.windlass.base.retry.Backoff;
 import org.junit.jupiter.api.Test;
 
 class RetryTest {
-    private static final Retry.Plan PLAN = new Retry.Plan(10, 40, 6, 1_000);
+    private static final Retry.Plan PLAN = new Retry.Plan(new Backoff(10, 40), 6, 1_000_000_000);
 
     @Test
     void eachPauseIsTwiceTheOneBeforeItUpToTheLongest() {
@@ -16,7 +17,7 @@ class RetryTest {
         for (long pause : pauses) {
             long now = retry.nextNanos();
             retry = retry.again(now, PLAN);
-            assertEquals(now + pause, retry.nextNanos());
+            assertEquals(now + pause * 1_000_000, retry.nextNanos());
         }
         assertFalse(retry.isOver());
         assertTrue(retry.again(retry.nextNanos(), PLAN).isOver(), "the sixth attempt is the last");
@@ -24,14 +25,14 @@ class RetryTest {
 
     @Test
     void aRequestIsGivenUpWhenItsTimeIsOver() {
-        Retry retry = Retry.now(0).again(995, PLAN);
+        Retry retry = Retry.now(0).again(995_000_000, PLAN);
         assertTrue(retry.isOver());
         assertEquals(1, retry.attempts());
     }
 
     @Test
     void thousandsOfAttemptsDoNotOverflowThePause() {
-        Retry.Plan patient = new Retry.Plan(1_000_000_000, 60_000_000_000L, 5_000, Long.MAX_VALUE);
+        Retry.Plan patient = new Retry.Plan(new Backoff(1_000, 60_000), 5_000, Long.MAX_VALUE);
         Retry retry = new Retry(4_000, 0, 7).again(7, patient);
         assertEquals(60_000_000_007L, retry.nextNanos());
     }

@@ -6,9 +6,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
-import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Urls;
 import io.windlass.edge.node.outbound.Egress;
 import io.windlass.edge.node.outbound.EgressSettings;
@@ -30,7 +30,7 @@ public final class SampleForwarding {
     private static final Logger LOG = LoggerFactory.getLogger(SampleForwarding.class);
 
     private static final long TURN_MILLIS = 1_000;
-    private static final long PAUSE_MILLIS_MAX = 30_000;
+    private static final Backoff BACKOFF = new Backoff(TURN_MILLIS, 30_000);
     private static final long WARN_MILLIS = 60_000;
     private static final int CONNECT_MILLIS = 5_000;
     private static final int ANSWER_MILLIS = 30_000;
@@ -49,7 +49,7 @@ public final class SampleForwarding {
     private Optional<ForwardQueue.Request> current = Optional.empty();
     private boolean isBusy;
     private boolean isStopping;
-    private long pauseMillis;
+    private int failuresInARow;
     private long warnedAt;
 
     /** Creates the sender without starting it. */
@@ -108,11 +108,10 @@ public final class SampleForwarding {
     private Future<StoreAnswer> post(ForwardQueue.Request request) {
         return client.request(HttpCall.OF_SETTINGS, HttpMethod.POST, to.url(), ANSWER_MILLIS)
                 .compose(post -> send(post, request))
-                .compose(StoreAnswer::read)
                 .timeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private Future<HttpClientResponse> send(HttpClientRequest post, ForwardQueue.Request request) {
+    private Future<StoreAnswer> send(HttpClientRequest post, ForwardQueue.Request request) {
         post.putHeader("Content-Type", "application/x-protobuf")
                 .putHeader("Content-Encoding", "snappy")
                 .putHeader("X-Prometheus-Remote-Write-Version", "0.1.0")
@@ -120,7 +119,7 @@ public final class SampleForwarding {
         if (!to.token().isEmpty()) {
             post.putHeader("Authorization", "Bearer " + to.token());
         }
-        return post.send(Buffer.buffer(request.body()));
+        return post.send(Buffer.buffer(request.body())).compose(StoreAnswer::read);
     }
 
     private void answered(ForwardQueue.Request request, StoreAnswer answer) {
@@ -144,10 +143,10 @@ public final class SampleForwarding {
             if (!isTaken && clock.getAsLong() - warnedAt > WARN_MILLIS) {
                 warnedAt = clock.getAsLong();
                 LOG.warn("{} rejects samples: {}", Urls.masked(to.url()), words);
-            } else if (pauseMillis > 0) {
+            } else if (failuresInARow > 0) {
                 LOG.info("{} accepts samples again", Urls.masked(to.url()));
             }
-            pauseMillis = 0;
+            failuresInARow = 0;
             isBusy = false;
             current = Optional.empty();
         }
@@ -156,11 +155,12 @@ public final class SampleForwarding {
 
     /** Retries the request with increasing backoff, and not before {@code secondsMin}. */
     private synchronized void later(String why, long secondsMin) {
-        if (pauseMillis == 0) {
+        if (failuresInARow == 0) {
             LOG.warn("{} is unreachable; samples are queued: {}", Urls.masked(to.url()), why);
         }
-        pauseMillis = Math.min(PAUSE_MILLIS_MAX, Math.max(TURN_MILLIS, 2 * pauseMillis));
-        vertx.setTimer(Math.max(pauseMillis, TimeUnit.SECONDS.toMillis(secondsMin)), timer -> goOn());
+        failuresInARow++;
+        vertx.setTimer(
+                Math.max(BACKOFF.millis(failuresInARow), TimeUnit.SECONDS.toMillis(secondsMin)), timer -> goOn());
         if (isStopping) {
             end.tryComplete();
         }
@@ -178,7 +178,7 @@ public final class SampleForwarding {
         queue.finish();
         synchronized (this) {
             isStopping = true;
-            if (pauseMillis > 0) {
+            if (failuresInARow > 0) {
                 end.tryComplete();
             }
         }

@@ -2,6 +2,7 @@ package io.windlass.edge.http.endpoint;
 
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.listener.InternalErrors;
 import io.windlass.edge.request.EndpointCall;
@@ -22,8 +23,7 @@ import java.util.Optional;
  * whenever it falls behind. It stays with pages on a node that lacks a partition. Used on the connection's loop.
  */
 public final class EventFollower<S> {
-    private static final long PAUSE_MILLIS_MIN = 10;
-    private static final long PAUSE_MILLIS_MAX = 320;
+    private static final Backoff BACKOFF = new Backoff(10, 320);
 
     private final EndpointHandler<S> handler;
     private final ListPages pages;
@@ -34,7 +34,7 @@ public final class EventFollower<S> {
     private Optional<StreamThread<S>> thread = Optional.empty();
     private Optional<PushedStream<S>> pushed = Optional.empty();
     private String query;
-    private long pauseMillis = PAUSE_MILLIS_MIN;
+    private int emptyReads;
     private boolean hasEnded;
 
     /** The connection. It runs {@code then} when it is ready for more. */
@@ -136,8 +136,8 @@ public final class EventFollower<S> {
     }
 
     private void poll(boolean hadRows) {
-        pauseMillis = hadRows ? PAUSE_MILLIS_MIN : Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis);
-        turns.poll(pauseMillis, this::read);
+        emptyReads = hadRows ? 0 : emptyReads + 1;
+        turns.poll(BACKOFF.millis(emptyReads + 1), this::read);
     }
 
     private void send(Runnable write) {

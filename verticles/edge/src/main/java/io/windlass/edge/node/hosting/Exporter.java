@@ -1,5 +1,6 @@
 package io.windlass.edge.node.hosting;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.export.Advance;
 import io.windlass.kernel.export.ExportFeature;
 import io.windlass.kernel.partition.EventFeed;
@@ -16,8 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Exporter {
     private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+    private static final Backoff BACKOFF = new Backoff(100, 5_000);
 
     /** The number of idle polls after which the sink's position is checked again. */
     private static final int IDLE_LOOKS = 10;
@@ -32,7 +32,7 @@ final class Exporter {
     private final Loop loop;
     private final KnownLeader leadership;
     private long taken = UNKNOWN;
-    private long pauseNanos = PAUSE_NANOS_MIN;
+    private int failedSends;
     private int idleLooks;
 
     /** Whether the sink has not caught up since it was last asked for its position. */
@@ -125,12 +125,11 @@ final class Exporter {
                 isDone -> loop.execute(() -> {
                     if (isDone) {
                         taken = batch.last();
-                        pauseNanos = PAUSE_NANOS_MIN;
+                        failedSends = 0;
                         noteLater(partition);
                         next(partition);
                     } else {
-                        loop.schedule(() -> ask(partition, taken), pauseNanos);
-                        pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+                        loop.schedule(() -> ask(partition, taken), BACKOFF.nanos(++failedSends));
                     }
                 }));
     }

@@ -2,6 +2,7 @@ package io.windlass.edge.node.routing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Sink;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.RequestHeader;
@@ -33,8 +34,7 @@ import java.util.stream.IntStream;
  * #start}.
  */
 final class CommandDelivery {
-    private static final long PAUSE_NANOS = 4_000_000;
-    private static final long PAUSE_NANOS_MAX = 128_000_000;
+    private static final Backoff BACKOFF = new Backoff(4, 128);
 
     private final PartitionVerticle partition;
     private final KnownLeader leadership;
@@ -44,7 +44,7 @@ final class CommandDelivery {
     private final Runnable onDone;
     private final Runnable onLeader = this::leaderFound;
     private long deadlineNanos;
-    private long pauseNanos = PAUSE_NANOS;
+    private int pauses;
     private int attempt;
     private KnownLeader.Leader leader;
     private Optional<String> hint = Optional.empty();
@@ -141,8 +141,7 @@ final class CommandDelivery {
 
     private void pause() {
         int current = attempt;
-        long nanos = pauseNanos;
-        pauseNanos = Math.min(2 * nanos, PAUSE_NANOS_MAX);
+        long nanos = BACKOFF.nanos(++pauses);
         isPaused = true;
         home.later(() -> guarded(() -> resume(current)), nanos);
         awaitLeader();

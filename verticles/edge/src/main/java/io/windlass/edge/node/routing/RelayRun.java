@@ -1,6 +1,7 @@
 package io.windlass.edge.node.routing;
 
 import io.vertx.core.Vertx;
+import io.windlass.base.retry.Backoff;
 import io.windlass.edge.cluster.PeerCalls;
 import io.windlass.edge.cluster.codec.ValueCodec;
 import io.windlass.edge.cluster.relay.RelayCall;
@@ -18,8 +19,7 @@ import java.util.function.Supplier;
  * has run it or the deadline has passed. Used on the caller's loop.
  */
 final class RelayRun<T> {
-    private static final long PAUSE_NANOS = 8_000_000;
-    private static final long PAUSE_NANOS_MAX = 256_000_000;
+    private static final Backoff BACKOFF = new Backoff(8, 256);
 
     /** A longer result is decoded on a worker. */
     private static final int INLINE_BYTES_MAX = 32 << 10;
@@ -38,7 +38,7 @@ final class RelayRun<T> {
     private final Deque<String> untried = new ArrayDeque<>();
     private byte[] order;
     private long deadlineNanos;
-    private long pauseNanos = PAUSE_NANOS;
+    private int pauses;
     private String node = "";
     private Runnable hurry = () -> {};
     private boolean isHurried;
@@ -144,8 +144,7 @@ final class RelayRun<T> {
         if (System.nanoTime() - deadlineNanos >= 0) {
             fail(NO_REPLICA);
         } else {
-            home.later(() -> comeHome(this::round), pauseNanos);
-            pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
+            home.later(() -> comeHome(this::round), BACKOFF.nanos(++pauses));
         }
     }
 

@@ -27,8 +27,6 @@ import java.util.function.Predicate;
 
 /** Changes a reservation with its folio, and orders its movements. Used by one event. */
 final class Cashier {
-    private static final Retry.Plan PLAN = RefusedRefunds.PLAN;
-
     private final Hotels state;
     private final Moment moment;
     private final Reservation.Id id;
@@ -278,7 +276,7 @@ final class Cashier {
     private void settleRefund(Movement earlier, Movement after) {
         int attempts = after.progress().attempts();
         if (after.state() == State.OPEN) {
-            retryNanos = moment.timeNanos() + PLAN.pauseNanos(attempts);
+            retryNanos = moment.timeNanos() + RefusedRefunds.BACKOFF.nanos(attempts + 1);
         }
         if (after.state() == earlier.state()) {
             return;

@@ -1,5 +1,6 @@
 package io.windlass.features.hotel.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordFollower;
 import io.windlass.kernel.rule.Deadlines;
@@ -16,8 +17,7 @@ import java.util.stream.Stream;
  */
 public final class RefusedRefunds implements RecordFollower<Reservation> {
     /** The pauses between the attempts at a refund. */
-    public static final Retry.Plan PLAN =
-            new Retry.Plan(1_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+    public static final Backoff BACKOFF = new Backoff(1_000, 600_000);
 
     private static final long UNSCHEDULED = 0;
     private static final int ENTRY_BYTES = 96;
@@ -59,7 +59,7 @@ public final class RefusedRefunds implements RecordFollower<Reservation> {
                 Reservation refused = committed.reservations.at(row.getKey());
                 due.add(new Refused(refused.id(), row.getValue() == UNSCHEDULED));
                 row.setValue(
-                        deadlines.nowNanos() + PLAN.pauseNanos(refused.money().attempts()));
+                        deadlines.nowNanos() + BACKOFF.nanos(refused.money().attempts() + 1));
             }
         }
         return due;

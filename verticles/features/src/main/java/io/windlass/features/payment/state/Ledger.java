@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.features.wallet.orders.AccountOrder;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.features.wallet.orders.TransferOrder;
@@ -48,7 +49,7 @@ public final class Ledger {
 
     /** Refused transfers are retried without end. */
     private static final Retry.Plan PLAN =
-            new Retry.Plan(5_000_000_000L, 3_600_000_000_000L, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+            new Retry.Plan(new Backoff(5_000, 3_600_000), Integer.MAX_VALUE, Long.MAX_VALUE / 2);
 
     private final Records<PendingTransfer.Id, PendingTransfer> postings;
     private final Records<Opened.Id, Opened> opened;

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -22,7 +23,7 @@ public record Reconciliation(
             RecordTable.of("payment-comparisons", Id.class, Reconciliation.class);
 
     /** The audit of the ledger is retried for an hour. */
-    static final Retry.Plan PLAN = new Retry.Plan(1_000_000_000L, 600_000_000_000L, 100, 3_600_000_000_000L);
+    static final Retry.Plan PLAN = new Retry.Plan(new Backoff(1_000, 600_000), 100, 3_600_000_000_000L);
 
     /** Names a reconciliation. */
     public record Id(

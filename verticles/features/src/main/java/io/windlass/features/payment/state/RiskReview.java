@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -17,7 +18,7 @@ public record RiskReview(
             RecordTable.of("payment-risk-reviews", Payment.Id.class, RiskReview.class);
 
     /** A payment without a decision fails after ten minutes. */
-    public static final Retry.Plan PLAN = new Retry.Plan(1_000_000_000L, 60_000_000_000L, 100, 600_000_000_000L);
+    public static final Retry.Plan PLAN = new Retry.Plan(new Backoff(1_000, 60_000), 100, 600_000_000_000L);
 
     /** The answer of the service. */
     public enum Decision implements StoredCode {

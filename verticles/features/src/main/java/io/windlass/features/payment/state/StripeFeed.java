@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.StoredCode;
@@ -30,8 +31,7 @@ public record StripeFeed(
 
     private static final long SECOND = 1_000_000_000L;
     private static final long NONE = Long.MAX_VALUE;
-    private static final Retry.Plan PLAN =
-            new Retry.Plan(2 * SECOND, 300 * SECOND, Integer.MAX_VALUE, Long.MAX_VALUE / 2);
+    private static final Backoff BACKOFF = new Backoff(2_000, 300_000);
 
     /** Names the account of a tenant. */
     public record Id(int tenant, Psp psp) {}
@@ -170,7 +170,7 @@ public record StripeFeed(
         };
         boolean isOver = ending == Ending.LAST || ending == Ending.REFUSED;
         long rest = wishes.sequence > asked.sequence ? SECOND : pollSeconds * SECOND;
-        long pause = ending == Ending.FAILED ? PLAN.pauseNanos(failures) : isOver ? rest : 0;
+        long pause = ending == Ending.FAILED ? BACKOFF.nanos(failures + 1) : isOver ? rest : 0;
         return new StripeFeed(
                 id,
                 next,

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.effect.Retry;
 import java.util.Optional;
@@ -7,12 +8,15 @@ import java.util.Optional;
 /** A refund or a transfer that Stripe has not confirmed. */
 public interface StripeRequest {
     /** Retries end after 20 hours, because Stripe keeps an idempotency key for only 24. */
-    Retry.Plan PLAN = new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 72_000_000_000_000L);
+    Retry.Plan PLAN = new Retry.Plan(new Backoff(2_000, 600_000), 1_000, 72_000_000_000_000L);
+
+    /** The pause between attempts once the plan is over. */
+    long LATE_PAUSE_NANOS = 3_600_000_000_000L;
 
     /** The schedule for something that Stripe is working on, which is never given up. */
     static Retry patiently(Retry last, long nowNanos) {
         Retry next = last.again(nowNanos, PLAN);
-        return next.isOver() ? new Retry(next.attempts(), next.firstNanos(), nowNanos + 6 * PLAN.mostNanos()) : next;
+        return next.isOver() ? new Retry(next.attempts(), next.firstNanos(), nowNanos + LATE_PAUSE_NANOS) : next;
     }
 
     /** The schedule; {@link Retry#firstNanos} is the first use of the idempotency key. */

@@ -1,5 +1,6 @@
 package io.windlass.features.payment.state;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordTable;
@@ -27,7 +28,7 @@ public record StripeSession(
     static final int URL_CHARS_MAX = 2_000;
 
     /** A session is polled for 36 hours. */
-    static final Retry.Plan PLAN = new Retry.Plan(2_000_000_000L, 600_000_000_000L, 1_000, 129_600_000_000_000L);
+    static final Retry.Plan PLAN = new Retry.Plan(new Backoff(2_000, 600_000), 1_000, 129_600_000_000_000L);
 
     private static final long OVERDUE_PAUSE_NANOS = 3_600_000_000_000L;
 

@@ -1,6 +1,6 @@
 package io.windlass.metrics.alerting.notify;
 
-import io.windlass.kernel.effect.Retry;
+import io.windlass.base.retry.Backoff;
 import io.windlass.metrics.alertstore.Entry;
 import io.windlass.metrics.config.Json;
 import java.util.Locale;
@@ -73,14 +73,13 @@ public record Notification(
      * The first pause is also the time that a replaced leader has to finish its attempt and log the
      * delivery.
      */
-    private static final Retry.Plan PLAN =
-            new Retry.Plan(10_000_000_000L, 600_000_000_000L, Integer.MAX_VALUE, 86_400_000_000_000L);
+    private static final Backoff BACKOFF = new Backoff(10_000, 600_000);
 
-    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long RETRY_MILLIS_MAX = 86_400_000;
 
     /** A copy scheduled for the next attempt, with exponential back-off. */
     public Notification again(long now) {
-        long pause = PLAN.pauseNanos(attempts) / NANOS_PER_MILLI;
+        long pause = BACKOFF.millis(attempts + 1);
         return new Notification(
                 id,
                 way,
@@ -126,6 +125,6 @@ public record Notification(
     }
 
     public boolean isGivenUp() {
-        return nextAt - firstAt > PLAN.totalNanos() / NANOS_PER_MILLI;
+        return nextAt - firstAt > RETRY_MILLIS_MAX;
     }
 }

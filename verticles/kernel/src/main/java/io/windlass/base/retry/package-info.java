@@ -1,0 +1,2 @@
+/** The pauses between attempts. */
+package io.windlass.base.retry;
