@@ -1,5 +1,6 @@
 package io.windlass.kernel.raft;
 
+import io.windlass.base.retry.Backoff;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.ports.Loop;
 import io.windlass.kernel.ports.PartitionPorts;
@@ -21,10 +22,10 @@ import java.util.function.Consumer;
  */
 final class Fetcher {
     /** Doubles with each attempt, so that a slow link is not flooded with answers. */
-    private static final long WAIT_NANOS = 250_000_000L;
+    private static final Backoff WAIT = new Backoff(250, 2_000);
 
     /** The waits of four attempts. */
-    private static final Duration TIMEOUT = Duration.ofNanos(15 * WAIT_NANOS);
+    private static final Duration TIMEOUT = Duration.ofMillis(15 * WAIT.firstMillis());
 
     private final String self;
     private final PartitionPorts world;
@@ -49,7 +50,7 @@ final class Fetcher {
         calls.add(id, TIMEOUT, onAnswer);
         byte[] head =
                 new Envelope(Envelope.Kind.FETCH, self, member).open(8).u64(id).toBytes();
-        send(node, id, List.of(head, request), WAIT_NANOS);
+        send(node, id, List.of(head, request), 0);
     }
 
     /** Takes a FETCHED message. */
@@ -58,11 +59,11 @@ final class Fetcher {
         calls.end(id, Optional.of(source.raw(source.remaining())).filter(data -> data.length > 0));
     }
 
-    private void send(String node, long id, List<byte[]> message, long waitNanos) {
+    private void send(String node, long id, List<byte[]> message, int attempt) {
         calls.expire();
         if (calls.contains(id)) {
             world.link().send(node, message);
-            loop.schedule(() -> send(node, id, message, 2 * waitNanos), waitNanos);
+            loop.schedule(() -> send(node, id, message, attempt + 1), WAIT.nanos(attempt + 1));
         }
     }
 }
