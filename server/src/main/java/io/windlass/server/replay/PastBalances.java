@@ -7,6 +7,8 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -86,17 +88,18 @@ final class PastBalances {
     }
 
     private static <S> Document page(Feature<S> feature, List<LogReplay> partitions, Verb.Asking<S> asking) {
-        Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
-        Optional<Answer> answer = Optional.empty();
-        while (answer.isEmpty()) {
-            for (int i = 0; i < partitions.size(); i++) {
+        Step<S, Answer> step = ((Plan<S>) asking).begin(partitions.size());
+        while (step instanceof Plan.Pending<S, Answer> pending) {
+            for (Verb.Inquiry<S> inquiry : ((Plan.Ask<S>) pending.action()).inquiries()) {
+                LogReplay partition = partitions.get(
+                        inquiry.route().partition(partitions.size()).orElseThrow());
                 Invariant.hold(
-                        partitions.get(i).ask(feature, gathering.question(i)).isPresent(),
+                        partition.ask(feature, inquiry.question()).isPresent(),
                         "the list of accounts takes more than rows");
             }
-            answer = gathering.answer();
+            step = pending.next().apply(Plan.OK);
         }
-        return ((Answer.Accepted) answer.get()).document();
+        return ((Answer.Accepted) step.answer()).document();
     }
 
     private static <T> T good(Read<T> read) {

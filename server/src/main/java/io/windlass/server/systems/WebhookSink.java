@@ -10,12 +10,11 @@ import io.windlass.features.webhooks.WebhooksFeature;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Outside;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.partition.EventSink;
-import io.windlass.kernel.query.BoundLookup;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -92,12 +91,13 @@ final class WebhookSink implements EventSink {
 
     /** Finds the last event that is older than every subscription, or has been announced. */
     private <S> void begin(Feature<S> feature, long sinceNanos, long noted, LongConsumer onKnown, Runnable onFailure) {
-        long[] sequence = {noted};
-        BoundLookup<S> question = new FindStart<S>(sinceNanos, noted).into(found -> sequence[0] = found);
-        service.run(feature, partitions -> new Plan.Ask<>(Map.of(index, question), Plan.Done::new), reply -> {
-            if (reply.isAccepted()) {
-                onKnown.accept(sequence[0]);
-            } else {
+        Plan<S> plan = partitions -> Plan.find(Route.at(index), new FindStart<S>(sinceNanos, noted))
+                .map(found -> {
+                    onKnown.accept(found.orElse(noted));
+                    return Plan.OK;
+                });
+        service.run(feature, plan, reply -> {
+            if (!reply.isAccepted()) {
                 onFailure.run();
             }
         });

@@ -17,6 +17,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.feature.contract.LentTables;
@@ -71,10 +72,10 @@ class ForwardedAnswersTest {
                 answer = requests.command(endpoint, submit, live.shared())
                         .map(command -> live.submit(forwarded(commands, command)));
                 live.commitAll();
-            } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare
-                    && prepare.reader().read(requests.request(endpoint, live.shared()))
-                            instanceof Read.Good<Verb.Preparation<S>> good) {
-                answer = Optional.of(live.prepare(forwarded(commands, good.value())));
+            } else if (endpoint.verb() instanceof Verb.Run<S> run
+                    && run.reader().read(requests.request(endpoint, live.shared()))
+                            instanceof Read.Good<Plan<S>> good) {
+                answer = Optional.of(live.run(good.value(), command -> forwarded(commands, command)));
                 live.commitAll();
             } else if (endpoint.verb() instanceof Verb.Ask<S> ask
                     && ask.reader().read(requests.request(endpoint, live.shared()))
@@ -86,13 +87,6 @@ class ForwardedAnswersTest {
                 assertSame(reply, forwarded(replies, reply));
             }
         }
-    }
-
-    private static <S> Verb.Preparation<S> forwarded(CommandCodec<S> codec, Verb.Preparation<S> preparation) {
-        return new Verb.Preparation<>(preparation.inquiry(), () -> {
-            Verb.Intent<S> intent = preparation.intent().get();
-            return new Verb.Intent<>(intent.route(), forwarded(codec, intent.command()));
-        });
     }
 
     private static ReplyCodec codec(List<? extends Rejection> rejections) {

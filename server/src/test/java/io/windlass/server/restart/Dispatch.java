@@ -1,6 +1,5 @@
 package io.windlass.server.restart;
 
-import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -8,7 +7,7 @@ import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.rule.Command;
-import java.util.Optional;
+import io.windlass.server.simulation.harness.SimulatedPlans;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -20,13 +19,8 @@ record Dispatch<S>(Feature<S> feature, Partition partition, BiConsumer<Command<S
             inbox.accept(good(submit.reader().read(request)).command(), onReply);
         } else if (verb instanceof Verb.Ask<S> ask) {
             ask(good(ask.reader().read(request)), onReply);
-        } else if (verb instanceof Verb.Prepare<S> prepare) {
-            var preparation = good(prepare.reader().read(request));
-            ask(
-                    preparation.inquiry(),
-                    asked -> inbox.accept(preparation.intent().get().command(), onReply));
         } else {
-            run(good(((Verb.Run<S>) verb).reader().read(request)).begin(1), onReply);
+            ask(good(((Verb.Run<S>) verb).reader().read(request)), onReply);
         }
     }
 
@@ -34,26 +28,11 @@ record Dispatch<S>(Feature<S> feature, Partition partition, BiConsumer<Command<S
         return ((Read.Good<T>) read).value();
     }
 
-    private void run(Plan.Step<S> step, Consumer<Reply> onReply) {
-        if (step instanceof Plan.Execute<S> execute) {
-            inbox.accept(execute.intent().command(), reply -> run(execute.then().apply(reply.answer()), onReply));
-        } else {
-            onReply.accept(Reply.of(((Plan.Done<S>) step).answer()));
-        }
-    }
-
     private void ask(Verb.Asking<S> asking, Consumer<Reply> onReply) {
-        if (asking instanceof Verb.Inquiry<S> inquiry) {
-            partition.ask(feature, inquiry.question(), onReply);
-            return;
-        }
-        Verb.Gathering<S> rounds = (Verb.Gathering<S>) asking;
-        partition.ask(
-                feature,
-                rounds.question(0),
-                reply -> (reply.isAccepted() ? rounds.answer() : Optional.of(reply.answer()))
-                        .ifPresentOrElse(
-                                answer -> onReply.accept(new Reply(answer, reply.positions(), false)),
-                                () -> ask(asking, onReply)));
+        new SimulatedPlans<S>(
+                        1,
+                        (one, then) -> partition.ask(feature, one.question(), then),
+                        (one, then) -> inbox.accept(one.command(), then))
+                .run(asking, onReply);
     }
 }

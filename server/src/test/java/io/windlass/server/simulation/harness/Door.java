@@ -1,7 +1,6 @@
 package io.windlass.server.simulation.harness;
 
 import io.windlass.edge.node.routing.RoutingRejection;
-import io.windlass.features.wallet.ledger.ClaimIds;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.answer.Unavailable.Reason;
@@ -12,22 +11,20 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Alignment;
 import io.windlass.kernel.partition.Partition;
 import io.windlass.kernel.partition.Replies;
 import io.windlass.kernel.partition.Reply;
-import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Command;
 import io.windlass.server.simulation.wallet.Parcel;
 import io.windlass.server.simulation.wallet.Told;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -84,7 +81,7 @@ final class Door<S> {
                     : call.is(Call.TRANSFER)
                             || (call.is(Call.GROUP) && !call.text("legs").contains("hold_id"));
             if (isPlanned && lives.size() > 1 && intent.spread().isPresent()) {
-                run(intent.spread().get().apply(1).begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
+                run(intent.spread().get().apply(1), onReply);
                 return;
             }
             Consumer<Reply> then =
@@ -95,9 +92,6 @@ final class Door<S> {
                     onReply);
         } else if (endpoint.verb() instanceof Verb.Run<S> planned) {
             run(good(planned.reader().read(request), call), onReply);
-        } else if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
-            Plan<S> plan = good(prepare.reader().read(request), call);
-            run(plan.begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
         } else {
             Verb.Asking<S> asking =
                     good(((Verb.Ask<S>) endpoint.verb()).reader().read(request), call);
@@ -108,88 +102,29 @@ final class Door<S> {
     /** The plan of a change of an account has one step, unless it has a precondition. */
     private Verb.Intent<S> intent(Verb<S> verb, Request request, Call call) {
         return verb instanceof Verb.Run<S> planned
-                ? ((Plan.Execute<S>) good(planned.reader().read(request), call).begin(lives.size())).intent()
+                ? Plans.intent(good(planned.reader().read(request), call).begin(lives.size()))
+                        .orElseThrow()
                 : good(((Verb.Submit<S>) verb).reader().read(request), call);
     }
 
     void run(Plan<S> plan, Consumer<Reply> onReply) {
-        run(plan.begin(lives.size()), Reply.of(Unavailable.FAILED), onReply);
+        new SimulatedPlans<S>(
+                        lives.size(),
+                        (one, then) -> ask(
+                                one, lives instanceof Holdings || one.route().target() == Route.Target.INDEX, then),
+                        this::submit)
+                .run(plan, onReply);
     }
 
-    /**
-     * Runs a plan without waiting. Its answer has the positions of its command, or else of its
-     * question.
-     */
-    private void run(Plan.Step<S> step, Reply last, Consumer<Reply> onReply) {
-        if (step instanceof Plan.Query<S> query) {
-            ask(
-                    query.asking(),
-                    lives instanceof Holdings,
-                    reply -> run(
-                            query.then().apply(reply.answer()), last.positions().isEmpty() ? reply : last, onReply));
-        } else if (step instanceof Plan.Execute<S> execute) {
-            Verb.Intent<S> intent = execute.intent().in(lives.size(), 1);
-            // A claim that follows the command of a call is no part of its answer.
-            boolean isClaim = ClaimIds.class.isInstance(intent.command());
-            Consumer<Reply> then = reply -> run(execute.then().apply(reply.answer()), isClaim ? last : reply, onReply);
+    private void submit(Verb.Intent<S> unplaced, Consumer<Reply> then) {
+        Verb.Intent<S> intent = unplaced.in(lives.size(), 1);
+        if (intent.route().target() == Route.Target.INDEX) {
+            deciders.get(intent.route().shift()).post(partition -> partition.submit(feature, intent.command(), then));
+        } else {
             deliver(
                     intent.route(),
                     partition -> partition.submit(feature, Upgrading.sometimes(intent.command()), then),
-                    onReply);
-        } else if (step instanceof Plan.Submit<S> submit) {
-            deciders.get(submit.partition())
-                    .post(partition -> partition.submit(
-                            feature,
-                            submit.command(),
-                            reply -> run(submit.then().apply(reply.answer()), last, onReply)));
-        } else if (step instanceof Plan.Reserve<S> reserve) {
-            run(reserve.then().get(), last, onReply);
-        } else if (step instanceof Plan.Ask<S> ask) {
-            ask(new TreeMap<>(ask.questions()), answer -> run(ask.then().apply(answer), last, onReply));
-        } else {
-            Answer answer = step instanceof Plan.Retry<S> retry ? retry.otherwise() : ((Plan.Done<S>) step).answer();
-            onReply.accept(answer.equals(last.answer()) ? last : new Reply(answer, last.positions(), false));
-        }
-    }
-
-    /** Asks the leaders of partitions by their index, one after the other, until one refuses. */
-    private void ask(NavigableMap<Integer, Question<S>> questions, Consumer<Answer> then) {
-        Map.Entry<Integer, Question<S>> next = questions.pollFirstEntry();
-        if (next == null) {
-            then.accept(Answer.done(out -> {}));
-            return;
-        }
-        deciders.get(next.getKey())
-                .read(
-                        partition -> partition.ask(feature, next.getValue(), reply -> {
-                            if (reply.isAccepted()) {
-                                ask(questions, then);
-                            } else {
-                                then.accept(reply.answer());
-                            }
-                        }),
-                        () -> then.accept(Unavailable.FAILED));
-    }
-
-    /** Asks the partitions from {@code index} on, in rounds; {@code last} is the newest reply. */
-    private void gather(Verb.Gathering<S> gathering, boolean isNewest, int index, Reply last, Consumer<Reply> onReply) {
-        if (index == lives.size()) {
-            gathering
-                    .answer()
-                    .ifPresentOrElse(
-                            answer -> onReply.accept(new Reply(answer, last.positions(), false)),
-                            () -> gather(gathering, isNewest, 0, last, onReply));
-        } else if (!gathering.asks(index, lives.size())) {
-            gather(gathering, isNewest, index + 1, last, onReply);
-        } else {
-            Consumer<Reply> next = reply -> {
-                if (reply.isAccepted()) {
-                    gather(gathering, isNewest, index + 1, reply, onReply);
-                } else {
-                    onReply.accept(reply);
-                }
-            };
-            read(index, isNewest, partition -> partition.ask(feature, gathering.question(index), next), onReply);
+                    then);
         }
     }
 
@@ -206,7 +141,8 @@ final class Door<S> {
      */
     private void ask(Verb.Asking<S> asking, boolean isNewest, Consumer<Reply> onReply) {
         if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
-            gather((Verb.Gathering<S>) asking, isNewest, 0, Reply.of(Unavailable.FAILED), onReply);
+            new SimulatedPlans<S>(lives.size(), (one, then) -> ask(one, isNewest, then), this::submit)
+                    .run(asking, onReply);
             return;
         }
         Consumer<Partition> task = partition -> partition.ask(feature, inquiry.question(), onReply);

@@ -2,6 +2,7 @@ package io.windlass.server.simulation.harness;
 
 import io.windlass.edge.json.JsonReader;
 import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Serves pages of features as the edge does. */
@@ -73,42 +75,17 @@ public record PageVisits(Caller.Site site, int partitions) {
         Page.Reading<S> reading = page.reader().read(visit);
         Consumer<Reply> shown = reply -> then.accept(reading.shown().apply(reply.answer()));
 
+        Function<Route, Life> at =
+                route -> lives.get(route.partition(partitions).orElseThrow());
+        var plans = new SimulatedPlans<S>(
+                partitions,
+                (one, onReply) -> at.apply(one.route()).post(here -> here.ask(feature, one.question(), onReply)),
+                (one, onReply) -> at.apply(one.route()).post(here -> here.submit(feature, one.command(), onReply)));
         if (reading.verb() instanceof Verb.Submit<S> submit) {
-            Verb.Intent<S> intent = good(submit.reader().read(visit));
-            lives.get(intent.route().partition(partitions).orElseThrow())
-                    .post(here -> here.submit(feature, intent.command(), shown));
+            plans.submitter().accept(good(submit.reader().read(visit)), shown);
         } else {
-            Verb.Asking<S> asking = good(((Verb.Ask<S>) reading.verb()).reader().read(visit));
-            if (!(asking instanceof Verb.Inquiry<S> inquiry)) {
-                gather(lives, feature, (Verb.Gathering<S>) asking, 0, shown);
-                return;
-            }
-            lives.get(inquiry.route().partition(partitions).orElseThrow())
-                    .post(here -> here.ask(feature, inquiry.question(), shown));
+            plans.run(good(((Verb.Ask<S>) reading.verb()).reader().read(visit)), shown);
         }
-    }
-
-    private <S> void gather(
-            List<Life> lives, Feature<S> feature, Verb.Gathering<S> gathering, int index, Consumer<Reply> then) {
-        if (index == partitions) {
-            gathering
-                    .answer()
-                    .ifPresentOrElse(
-                            answer -> then.accept(Reply.of(answer)), () -> gather(lives, feature, gathering, 0, then));
-            return;
-        }
-        if (!gathering.asks(index, partitions)) {
-            gather(lives, feature, gathering, index + 1, then);
-            return;
-        }
-        Consumer<Reply> next = reply -> {
-            if (reply.isAccepted()) {
-                gather(lives, feature, gathering, index + 1, then);
-            } else {
-                then.accept(reply);
-            }
-        };
-        lives.get(index).post(here -> here.ask(feature, gathering.question(index), next));
     }
 
     private static <T> T good(Read<? extends T> read) {

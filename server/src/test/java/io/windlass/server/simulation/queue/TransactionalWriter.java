@@ -116,7 +116,7 @@ final class TransactionalWriter {
                         key.getBytes(StandardCharsets.UTF_8),
                         value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
         Verb.Intent<Topics> append = ((Read.Good<Verb.Intent<Topics>>) broker.append(0, LANE, batch.buffer())).value();
-        run(logs -> new Plan.Execute<>(append, Plan.Done::new), sent -> send(written, more - 1));
+        run(logs -> Plan.submit(append), sent -> send(written, more - 1));
     }
 
     private void end(Map<String, String> written) {

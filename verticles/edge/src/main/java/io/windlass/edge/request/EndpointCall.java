@@ -52,7 +52,8 @@ public record EndpointCall<S>(
      * Returns a problem if the endpoint writes and is overloaded; checked before reading the body.
      */
     public Optional<Problem> refusal() {
-        boolean submits = endpoint.verb() instanceof Verb.Submit<S> || endpoint.verb() instanceof Verb.Prepare<S>;
+        boolean submits = endpoint.verb() instanceof Verb.Submit<S>
+                || (endpoint.verb() instanceof Verb.Run<S> && endpoint.access() == Endpoint.Scope.WRITE);
         return submits && service.isFull(feature) ? Optional.of(Problem.OVERLOADED) : Optional.empty();
     }
 

@@ -95,11 +95,6 @@ record RespDesk<S>(Feature<S> feature, String system, Map<String, RespCommand<S>
         service.run(feature, plan, reply -> onReplies.accept(List.of(reply)));
     }
 
-    /** Executes a query across all partitions. */
-    void gather(Verb.Gathering<S> gathering, Freshness freshness, Consumer<List<Reply>> onReplies) {
-        service.gather(feature, gathering, freshness, reply -> onReplies.accept(List.of(reply)));
-    }
-
     /** Executes single-partition queries. */
     void ask(List<Read<Verb.Demand<S>>> demands, Freshness freshness, Consumer<List<Reply>> onReplies) {
         service.askAll(

@@ -51,12 +51,9 @@ final class RespRun<S> {
     }
 
     private void serve(List<Read<Verb.Demand<S>>> part, Freshness freshness, OneAnswer<List<Reply>> answer) {
-        if (part.get(0) instanceof Read.Good<Verb.Demand<S>> first && isAlone(first)) {
-            if (first.value() instanceof Verb.Planned<S> planned) {
-                desk.run(planned.plan(), answer);
-            } else {
-                desk.gather((Verb.Gathering<S>) first.value(), freshness, answer);
-            }
+        if (part.get(0) instanceof Read.Good<Verb.Demand<S>> first
+                && first.value() instanceof Verb.Planned<S> planned) {
+            desk.run(planned.plan(), answer);
         } else if (scope == Scope.READ) {
             desk.ask(part, freshness, answer);
         } else {
@@ -74,8 +71,7 @@ final class RespRun<S> {
     }
 
     private static <S> boolean isAlone(Read<Verb.Demand<S>> read) {
-        return read instanceof Read.Good<Verb.Demand<S>> good
-                && (good.value() instanceof Verb.Planned || good.value() instanceof Verb.Gathering);
+        return read instanceof Read.Good<Verb.Demand<S>> good && good.value() instanceof Verb.Planned;
     }
 
     private void answered(List<Reply> replies) {

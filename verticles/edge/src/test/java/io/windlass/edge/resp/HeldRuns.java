@@ -71,14 +71,6 @@ final class HeldRuns implements RunService {
         throw new AssertionError("no command here has a plan");
     }
 
-    @Override
-    public <S> void gather(
-            Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply) {
-        runs.add("gather");
-        List<Reply> replies = List.of(Reply.of(gathering.answer().orElseThrow()));
-        held.add(new Held(replies, all -> onReply.accept(all.get(0))));
-    }
-
     private <T extends Verb.Routed<?>> void take(String kind, List<Read<T>> demands, Consumer<List<Reply>> onReplies) {
         List<Reply> replies = demands.stream().map(this::reply).toList();
         runs.add(kind + " " + demands.size());

@@ -7,6 +7,7 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Preconditions;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
@@ -14,9 +15,7 @@ import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,16 +33,13 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
             @Property(value = "The user.", example = "u1") String userId) implements RecordDocument {}
 
     @Override
-    public Step<Friends> begin(int partitions) {
+    public Step<Friends, Answer> begin(int partitions) {
         if (tags.isEmpty()) {
             return unfriend(0, partitions);
         }
-        List<Boolean> holds = new ArrayList<>();
-        return new Ask<>(
-                Map.of(user.home(partitions), new HasTag(user, tags.get()).into(holds::add)),
-                Plan.ifAccepted(() -> holds.contains(false)
-                        ? new Done<>(Answer.rejected(Preconditions.Refusal.PRECONDITION_FAILED))
-                        : unfriend(0, partitions)));
+        return Plan.read(Route.at(user.home(partitions)), new HasTag(user, tags.get()))
+                .then(holds ->
+                        holds ? unfriend(0, partitions) : Plan.refuse(Preconditions.Refusal.PRECONDITION_FAILED));
     }
 
     private record HasTag(UserId user, String tags) implements RowLookup<Friends, Boolean> {
@@ -53,19 +49,16 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
         }
     }
 
-    private Step<Friends> unfriend(int partition, int partitions) {
+    private Step<Friends, Answer> unfriend(int partition, int partitions) {
         if (partition == partitions) {
-            return new Submit<>(user.home(partitions), new DeleteUser(user), Done::new);
+            return Plan.submit(Route.at(user.home(partitions)), new DeleteUser(user));
         }
-        List<String> friends = new ArrayList<>();
-        return new Ask<>(
-                Map.of(partition, new FindOwned(user).into(friends::addAll)),
-                Plan.ifAccepted(() -> friends.isEmpty()
+        Route route = Route.at(partition);
+        return Plan.read(route, new FindOwned(user))
+                .then(friends -> friends.isEmpty()
                         ? unfriend(partition + 1, partitions)
-                        : new Submit<>(
-                                partition,
-                                new UnfriendAll(user, List.copyOf(friends)),
-                                Plan.ifAccepted(() -> unfriend(partition, partitions)))));
+                        : Plan.submit(route, new UnfriendAll(user, friends))
+                                .then(() -> unfriend(partition, partitions)));
     }
 
     /** Finds some of the user's friends whose friendships this partition owns. */

@@ -123,17 +123,15 @@ final class KeysEndpoints {
         Secret secret = new Secret(
                 drawn.text(), Optional.of(OPEN_NODE).filter(any -> maker.kind() == Principal.Kind.ANONYMOUS));
         return wish.row(maker, drawn)
-                .then(row -> Read.good(partitions -> Plan.after(
-                        KeysPlans.change(new KeysCommand.CreateKey(row)).begin(partitions),
-                        answer -> new Plan.Done<>(with(secret, answer)))));
+                .then(row -> Read.good(partitions -> KeysPlans.change(new KeysCommand.CreateKey(row))
+                        .begin(partitions)
+                        .map(key -> with(secret, key))));
     }
 
     private static Answer with(Secret secret, Answer answer) {
-        return answer instanceof Answer.Accepted key
-                ? Answer.created(out -> {
-                    key.document().write(out);
-                    secret.write(out);
-                })
-                : answer;
+        return Answer.created(out -> {
+            ((Answer.Accepted) answer).document().write(out);
+            secret.write(out);
+        });
     }
 }

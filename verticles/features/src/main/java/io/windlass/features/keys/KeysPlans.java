@@ -5,7 +5,6 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Question;
@@ -23,21 +22,14 @@ final class KeysPlans {
                 committed.find(keyId, Keys.visibleTo(caller)).stream().allMatch(key -> key.mayBeEndedBy(caller))
                         ? KeysEvent.NOTHING
                         : STRONGER_KEY);
-        return partitions -> new Plan.Query<>(
-                new Verb.Inquiry<>(Route.lowest(Principal.OWNER), allowed),
-                answer -> answer instanceof Answer.Accepted
-                        ? change(command).begin(partitions)
-                        : new Plan.Done<>(answer));
+        return partitions -> Plan.ask(Route.lowest(Principal.OWNER), allowed)
+                .then(() -> change(command).begin(partitions));
     }
 
     /** Submits a command, and answers once this node's own ports know its result. */
     static Plan<Keys> change(KeysCommand command) {
         Route route = Route.lowest(Principal.OWNER);
-        Verb.Inquiry<Keys> caughtUp = new Verb.Inquiry<>(route, new Lookup.NoRows<Keys>().asQuestion());
-        return partitions -> new Plan.Execute<>(
-                new Verb.Intent<>(route, command),
-                answer -> answer instanceof Answer.Accepted
-                        ? new Plan.Query<>(caughtUp, any -> new Plan.Done<>(answer))
-                        : new Plan.Done<>(answer));
+        return partitions -> Plan.submit(route, command)
+                .then(answer -> Plan.find(route, new Lookup.NoRows<Keys>()).transform(any -> Plan.done(answer)));
     }
 }

@@ -8,11 +8,10 @@ import io.windlass.features.places.SearchResult.Explanation;
 import io.windlass.features.places.SearchResult.Hit;
 import io.windlass.features.places.SearchResult.Visited;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +22,12 @@ import java.util.function.ToIntFunction;
  * by distance. A partition that has exhausted its {@link Effort} causes another round, so that its
  * other requests get their turn.
  */
-final class Search implements Verb.Gathering<Businesses> {
+record Search(Search.Query query) implements Plan<Businesses> {
     /** The maximum number of cells in an answer; further ones are only counted. */
     private static final int CELLS_MAX = 1_000;
 
     /** Enough for two million names, or 60,000 different opening hours, in one partition. */
     private static final int ROUNDS_MAX = 250;
-
-    private final Query query;
-    private int rounds;
-    private final List<Part> parts = new ArrayList<>();
 
     /**
      * The parameters of a search.
@@ -99,19 +94,18 @@ final class Search implements Verb.Gathering<Businesses> {
         }
     }
 
-    Search(Query query) {
-        this.query = query;
+    @Override
+    public Step<Businesses, Answer> begin(int partitions) {
+        return search(partitions, 1);
     }
 
-    @Override
-    public boolean isJoined() {
-        return true;
-    }
-
-    @Override
-    public BoundLookup<Businesses> question(int index) {
-        parts.add(Part.INCOMPLETE);
-        return new Find(query).into(part -> parts.set(index, part));
+    private Step<Businesses, Answer> search(int partitions, int round) {
+        return Plan.readAll(partitions, new Find(query)).then(parts -> {
+            if (parts.stream().allMatch(Part::isComplete)) {
+                return Plan.done(Answer.done(document(parts)));
+            }
+            return round < ROUNDS_MAX ? search(partitions, round + 1) : Plan.refuse(PlacesRejection.SEARCH_TOO_WIDE);
+        });
     }
 
     private record Find(Query query) implements RowLookup<Businesses, Part> {
@@ -148,14 +142,7 @@ final class Search implements Verb.Gathering<Businesses> {
         }
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (!parts.stream().allMatch(Part::isComplete)) {
-            parts.clear();
-            return ++rounds < ROUNDS_MAX
-                    ? Optional.empty()
-                    : Optional.of(Answer.rejected(PlacesRejection.SEARCH_TOO_WIDE));
-        }
+    private Document document(List<Part> parts) {
         List<Candidate> found = parts.stream()
                 .flatMap(part -> part.nearest.stream())
                 .sorted(Candidate.NEAREST_FIRST)
@@ -163,19 +150,19 @@ final class Search implements Verb.Gathering<Businesses> {
         List<Candidate> page = found.subList(0, Math.min(query.limit, found.size()));
         List<Hit> hits = page.stream().map(Candidate::hit).toList();
         if (query.form == Form.NEAREST) {
-            return Optional.of(Answer.done(new SearchResult.Nearest(hits)));
+            return new SearchResult.Nearest(hits);
         }
         Optional<String> next = found.size() > page.size()
                 ? Optional.of(page.get(page.size() - 1).cursor().text())
                 : Optional.empty();
         if (query.form == Form.LIST) {
             List<Listing> all = page.stream().map(Candidate::listing).toList();
-            return Optional.of(Answer.done(new SearchResult.All(all, next)));
+            return new SearchResult.All(all, next);
         }
-        return Optional.of(Answer.done(new SearchResult.Page(sum(part -> part.total), hits, next, explain())));
+        return new SearchResult.Page(sum(parts, part -> part.total), hits, next, explain(parts));
     }
 
-    private Optional<Explanation> explain() {
+    private Optional<Explanation> explain(List<Part> parts) {
         if (query.form != Form.EXPLAINED) {
             return Optional.empty();
         }
@@ -184,11 +171,11 @@ final class Search implements Verb.Gathering<Businesses> {
                 .limit(CELLS_MAX)
                 .map(visit -> Visited.of(visit, query.index))
                 .toList();
-        return Optional.of(
-                new Explanation(query.index, sum(part -> part.tested), sum(part -> part.visits.size()), cells));
+        return Optional.of(new Explanation(
+                query.index, sum(parts, part -> part.tested), sum(parts, part -> part.visits.size()), cells));
     }
 
-    private int sum(ToIntFunction<Part> number) {
+    private static int sum(List<Part> parts, ToIntFunction<Part> number) {
         return parts.stream().mapToInt(number).sum();
     }
 }

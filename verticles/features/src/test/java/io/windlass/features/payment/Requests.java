@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.JsonText;
+import io.windlass.kernel.feature.contract.Plans;
 import io.windlass.kernel.feature.contract.ReadRequest;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.Page;
@@ -122,11 +123,8 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
                     submit.reader().read(request),
                     intent -> hosted.submit(intent.command()).get());
         }
-        if (verb instanceof Verb.Prepare<S> prepare) {
-            return then(prepare.reader().read(request), this::prepare);
-        }
         if (verb instanceof Verb.Run<S> run) {
-            return then(run.reader().read(request), plan -> run(plan.begin(1)));
+            return then(run.reader().read(request), this::ask);
         }
         if (verb instanceof Verb.Ask<S> ask) {
             return then(ask.reader().read(request), this::ask);
@@ -134,32 +132,10 @@ public record Requests<S>(MoneyPartition partition, MoneyPartition.Hosted<S> hos
         return partition.survey(((Verb.Scan<S>) verb).survey().apply(request));
     }
 
-    private Answer prepare(Verb.Preparation<S> preparation) {
-        Answer found = ask(preparation.inquiry());
-        return found instanceof Answer.Accepted
-                ? hosted.submit(preparation.intent().get().command()).get()
-                : found;
-    }
-
-    private Answer run(Plan.Step<S> first) {
-        Plan.Step<S> step = first;
-        while (!(step instanceof Plan.Done<S> done)) {
-            step = step instanceof Plan.Execute<S> execute
-                    ? execute.then()
-                            .apply(hosted.submit(execute.intent().command()).get())
-                    : ((Plan.Query<S>) step).then().apply(ask(((Plan.Query<S>) step).asking()));
-        }
-        return done.answer();
-    }
-
     private Answer ask(Verb.Asking<S> asking) {
-        if (asking instanceof Verb.Gathering<S> gathering) {
-            Optional<Answer> answer = Optional.empty();
-            while (answer.isEmpty()) {
-                Answer part = ask(gathering.question(0));
-                answer = part instanceof Answer.Accepted ? gathering.answer() : Optional.of(part);
-            }
-            return answer.get();
+        if (asking instanceof Plan<S> plan) {
+            return Plans.runAlone(
+                    plan, this::ask, intent -> hosted.submit(intent.command()).get());
         }
         return ask(((Verb.Inquiry<S>) asking).question());
     }

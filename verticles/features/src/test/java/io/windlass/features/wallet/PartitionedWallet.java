@@ -12,7 +12,7 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Slots;
@@ -199,13 +199,8 @@ public final class PartitionedWallet {
         if (found.verb() instanceof Verb.Run<Wallets> run) {
             return Plans.run(good(run.reader().read(request)).begin(partitions), group, this::submit);
         }
-        if (found.verb() instanceof Verb.Prepare<Wallets> prepare) {
-            Verb.Preparation<Wallets> first = good(prepare.reader().read(request));
-            Answer answer = group.ask(first.inquiry());
-            return answer instanceof Answer.Accepted ? submit(first.intent().get()) : answer;
-        }
         if (found.verb() instanceof Verb.Scan<Wallets> scan) {
-            return scan.past()
+            return scan.plan()
                     .apply(request)
                     .map(group::ask)
                     .orElseGet(() -> survey(scan.survey().apply(request)));
@@ -220,7 +215,7 @@ public final class PartitionedWallet {
         if (intent.spread().isEmpty() || partitions == 1 || !(isOfAccount || writesDetails)) {
             return submit(partition, intent.command());
         }
-        Plan.Step<Wallets> first = intent.spread().get().apply(1).begin(partitions);
+        Step<Wallets, Answer> first = intent.spread().get().apply(1).begin(partitions);
         return Plans.run(first, group, routed -> {
             Answer answer =
                     routed.command() instanceof ClaimIds && !writesDetails ? FormatFeature.TOO_NEW : submit(routed);

@@ -28,7 +28,14 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
         /** The lowest partition of the group, which decides changes to shared tables. */
         LOWEST,
         /** Every partition of the group, lowest first: a change of a shared table. */
-        SHARED
+        SHARED,
+        /** The partition whose index is the shift. Only plans use it, and pass admission control by. */
+        INDEX
+    }
+
+    /** Routes to the partition at {@code index} of the group. */
+    public static Route at(int index) {
+        return new Route(Target.INDEX, 0, List.of(), index);
     }
 
     /** Routes to the partition of {@code ids}. */
@@ -57,7 +64,7 @@ public record Route(Target target, int tenant, List<String> ids, int shift) {
      */
     public OptionalInt partition(int partitions) {
         if (partitions == 1 || target != Target.IDS) {
-            return OptionalInt.of(0);
+            return OptionalInt.of(target == Target.INDEX ? shift : 0);
         }
         int first = index(0, partitions);
         for (int i = 1; i < ids.size(); i++) {

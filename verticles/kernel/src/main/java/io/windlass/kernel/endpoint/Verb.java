@@ -3,7 +3,6 @@ package io.windlass.kernel.endpoint;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.Survey;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
 /**
  * The operation that an endpoint performs for a valid request.
@@ -33,18 +31,6 @@ public sealed interface Verb<S> {
     /** Asks the committed rows of the partition of its route, or of all partitions. */
     record Ask<S>(Result result, AskReader<S> reader) implements Single<S> {}
 
-    /**
-     * Reads a command's input from the latest committed rows, and from the log if needed, then
-     * submits the command. If the question is refused, the refusal is the answer.
-     */
-    record Prepare<S>(Result result, List<Answer.Success> successes, Reader<Preparation<S>> reader)
-            implements Single<S> {
-        /** A command that creates no resource. */
-        public Prepare(Result result, Reader<Preparation<S>> reader) {
-            this(result, List.of(Answer.Success.DONE), reader);
-        }
-    }
-
     /** Runs a plan of several steps. */
     record Run<S>(Result result, List<Answer.Success> successes, Reader<Plan<S>> reader) implements Single<S> {
         /** A plan that makes nothing new. */
@@ -56,9 +42,9 @@ public sealed interface Verb<S> {
     /**
      * Reads all rows of all partitions on a worker.
      *
-     * @param past answers in place of {@code survey} if the request names a cut of the past
+     * @param plan answers in place of {@code survey} if it is present
      */
-    record Scan<S>(Result result, Function<Request, Survey<?>> survey, Function<Request, Optional<Gathering<S>>> past)
+    record Scan<S>(Result result, Function<Request, Survey<?>> survey, Function<Request, Optional<Plan<S>>> plan)
             implements Single<S> {
         /** A scan of the newest rows. */
         public Scan(Result result, Function<Request, Survey<?>> survey) {
@@ -189,58 +175,15 @@ public sealed interface Verb<S> {
     record Planned<S>(Plan<S> plan) implements Demand<S> {}
 
     /** A request to read committed rows. */
-    sealed interface Asking<S> {}
-
-    /** A question and where it goes. */
-    record Inquiry<S>(Route route, Question<S> question) implements Routed<S>, Asking<S> {}
-
-    /**
-     * Questions to all partitions of the group, one after the other unless {@link #isJoined}: each
-     * answers as of the moment when it is asked. It may take several rounds.
-     */
-    non-sealed interface Gathering<S> extends Demand<S>, Asking<S> {
-        /**
-         * Whether all partitions are asked at once. If so, all questions of a round are created
-         * before the first is asked, and each keeps its result separately.
-         */
-        default boolean isJoined() {
-            return false;
-        }
-
-        /** Whether this round needs the partition at {@code index}; a joined round asks all. */
-        default boolean asks(int index, int partitions) {
-            return true;
-        }
-
-        /**
-         * The question for one partition in this round; its receiver stores the result. A refusal
-         * ends the whole request.
-         *
-         * @param index the zero-based partition index; calls come in ascending order
-         */
-        BoundLookup<S> question(int index);
-
-        /** The answer once all partitions have been asked; empty if there is another round. */
-        Optional<Answer> answer();
-
+    sealed interface Asking<S> permits Inquiry, Plan {
         /** Selects the same rows from new events, if the answer is a page that a stream can continue. */
         default Optional<EventFilter<S>> filter() {
             return Optional.empty();
         }
     }
 
-    /**
-     * The most common plan: a question whose findings become a command.
-     *
-     * @param inquiry runs first and stores its result
-     * @param intent builds the command from that result
-     */
-    record Preparation<S>(Asking<S> inquiry, Supplier<Intent<S>> intent) implements Plan<S> {
-        @Override
-        public Step<S> begin(int partitions) {
-            return new Query<>(inquiry, Plan.ifAccepted(() -> new Execute<>(intent.get(), Done::new)));
-        }
-    }
+    /** A question and where it goes. */
+    record Inquiry<S>(Route route, Question<S> question) implements Routed<S>, Asking<S> {}
 
     /**
      * A client's subscription to updates.

@@ -43,13 +43,6 @@ public interface RunService extends SharedTable.Source {
             Consumer<List<Reply>> onReplies);
 
     /**
-     * Asks all partitions of the feature's group.
-     *
-     * @param onReply called exactly once, on the loop that made the call
-     */
-    <S> void gather(Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply);
-
-    /**
      * Runs a plan.
      *
      * @param onReply called exactly once, on the loop that made the call

@@ -108,6 +108,16 @@ public record RecordEndpoint(int number, Endpoint.Method method, String path, Ac
         return endpoint(request, false, verb);
     }
 
+    /** Builds an endpoint that parses a request into {@code form} and answers it by a plan that only reads. */
+    public <S, R> Endpoint<S> reads(
+            Class<R> form, Class<? extends Record> answer, BiFunction<R, Request, Plan<S>> plan) {
+        RecordRequest<R> request = RecordRequest.of(form, method, path);
+        return endpoint(
+                request,
+                false,
+                new Verb.Ask<S>(result(answer), read -> Read.good(plan.apply(request.read(read), read))));
+    }
+
     /** Builds an endpoint that parses a request into {@code form} and runs the plan made of it. */
     public <S, R> Endpoint<S> runs(
             Class<R> form, Result answer, Answer.Success success, BiFunction<R, Request, Read<Plan<S>>> plan) {

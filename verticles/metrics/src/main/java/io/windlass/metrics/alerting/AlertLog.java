@@ -7,7 +7,6 @@ import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
@@ -36,13 +35,11 @@ final class AlertLog {
 
     /** The plan that puts the result of a lookup first into {@code found}. */
     static <R> Plan<Alerts> query(int tenant, Lookup<Alerts, R> lookup, List<R> found) {
-        var inquiry = new Verb.Inquiry<>(Route.lowest(tenant), lookup.into(one -> found.add(0, one)));
-        return partitions -> new Plan.Query<>(inquiry, Plan.Done::new);
+        return partitions -> Plan.ask(Route.lowest(tenant), lookup.into(one -> found.add(0, one)));
     }
 
     static Plan<Alerts> execution(int tenant, Command<Alerts> command) {
-        var intent = new Verb.Intent<>(Route.lowest(tenant), command);
-        return partitions -> new Plan.Execute<>(intent, Plan.Done::new);
+        return partitions -> Plan.submit(Route.lowest(tenant), command);
     }
 
     <R> R lookUp(int tenant, Lookup<Alerts, R> lookup) {

@@ -202,6 +202,6 @@ public final class Entries {
                 changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
         var plain = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
         AlertsCommand command = isNewer ? new AlertsCommand.ChangeNewerEntries(plain) : plain;
-        return invalid.isPresent() ? partitions -> new Plan.Done<>(invalid.get()) : AlertLog.execution(tenant, command);
+        return invalid.isPresent() ? partitions -> Plan.done(invalid.get()) : AlertLog.execution(tenant, command);
     }
 }

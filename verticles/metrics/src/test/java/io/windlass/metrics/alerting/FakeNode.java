@@ -48,7 +48,7 @@ public final class FakeNode implements Outside {
     }
 
     private synchronized void run(Plan<Alerts> plan, Consumer<Reply> onReply) {
-        if (isLeaderless && plan.begin(1) instanceof Plan.Execute) {
+        if (isLeaderless && Plans.intent(plan.begin(1)).isPresent()) {
             refusals.release();
             onReply.accept(Reply.of(new Unavailable(Unavailable.Reason.OVERLOADED, "no leader")));
         } else {

@@ -72,11 +72,9 @@ public final class EventFollower<S> {
         }
         Read<? extends Verb.Asking<S>> read =
                 ((Verb.Ask<S>) call.endpoint().verb()).reader().read(request);
-        if (read instanceof Read.Bad<?>) {
-            return Optional.empty();
-        }
-        Verb.Asking<S> asking = ((Read.Good<? extends Verb.Asking<S>>) read).value();
-        return asking instanceof Verb.Gathering<S> page ? page.filter() : Optional.empty();
+        return read instanceof Read.Good<? extends Verb.Asking<S>> good
+                ? good.value().filter()
+                : Optional.empty();
     }
 
     public void begin() {

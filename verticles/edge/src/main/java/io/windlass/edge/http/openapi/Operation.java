@@ -240,9 +240,8 @@ record Operation(String feature, String grant, Endpoint<?> endpoint, Set<Integer
         if (ALWAYS.contains(status) || (hasBody && OF_BODIES.contains(status))) {
             return true;
         }
-        if (endpoint.verb() instanceof Verb.Submit<?>
-                || endpoint.verb() instanceof Verb.Prepare<?>
-                || endpoint.verb() instanceof Verb.Run<?>) {
+        if (endpoint.verb() instanceof Verb.Submit<?> || endpoint.verb() instanceof Verb.Run<?>) {
+
             return !OF_THE_EDGE.contains(status);
         }
         boolean reads = endpoint.verb() instanceof Verb.Ask<?> || endpoint.verb() instanceof Verb.Watch<?>;

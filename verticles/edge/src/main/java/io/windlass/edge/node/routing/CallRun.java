@@ -2,6 +2,7 @@ package io.windlass.edge.node.routing;
 
 import io.windlass.edge.cluster.relay.Origin;
 import io.windlass.edge.node.hosting.PartitionVerticle;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -51,25 +52,40 @@ record CallRun<S>(
     }
 
     private void serve(ReplyWay<Reply> way) {
-        Questions questions = submissions.questions();
         if (verb instanceof Verb.Submit<S> submit) {
             submissions.submit(feature, submit.reader().read(request), way);
         } else if (verb instanceof Verb.Ask<S> ask) {
-            questions.ask(feature, ask.reader().read(request), Freshness.of(request), way);
-        } else if (verb instanceof Verb.Prepare<S> prepare) {
-            submissions.run(feature, PlanRun.orRefusal(prepare.reader().read(request)), way);
+            run(ask.reader().read(request), Freshness.of(request), way);
         } else if (verb instanceof Verb.Run<S> run) {
-            submissions.run(feature, PlanRun.orRefusal(run.reader().read(request)), way);
+            run(run.reader().read(request), Freshness.NEWEST, way);
         } else if (verb instanceof Verb.Watch<S> watch) {
-            questions.ask(
-                    feature,
-                    watch.reader().read(request).then(watching -> Read.good(watching.first())),
-                    Freshness.NEWEST,
-                    way);
+            run(watch.reader().read(request).then(watching -> Read.good(watching.first())), Freshness.NEWEST, way);
         } else if (verb instanceof Verb.AtDesk<S> atDesk) {
             service.desks().ask(feature, atDesk, request, way);
         } else {
-            questions.scan(feature, (Verb.Scan<S>) verb, request, way);
+            scan((Verb.Scan<S>) verb, Freshness.of(request), way);
+        }
+    }
+
+    private void run(Read<? extends Verb.Asking<S>> read, Freshness freshness, ReplyWay<Reply> way) {
+        if (read instanceof Read.Good<? extends Verb.Asking<S>> good) {
+            submissions.ask(feature, good.value(), freshness, way);
+        } else {
+            way.accept(Reply.of(((Read.Bad<?>) read).why()));
+        }
+    }
+
+    private void scan(Verb.Scan<S> scan, Freshness freshness, ReplyWay<Reply> way) {
+        Optional<Plan<S>> plan = scan.plan().apply(request);
+        if (plan.isPresent()) {
+            submissions.ask(feature, plan.get(), freshness, way);
+        } else {
+            ScanRun.start(
+                    submissions.questions(),
+                    scan.survey().apply(request),
+                    submissions.groups().of(feature),
+                    freshness,
+                    way);
         }
     }
 

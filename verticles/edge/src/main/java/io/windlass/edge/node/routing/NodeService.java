@@ -253,16 +253,6 @@ public final class NodeService implements Service, RunService {
     }
 
     @Override
-    public <S> void gather(
-            Feature<S> feature, Verb.Gathering<S> gathering, Freshness freshness, Consumer<Reply> onReply) {
-        Runnable again = () -> gather(feature, gathering, freshness, onReply);
-        if (!isEarly(feature, again, onReply)) {
-            ReplyWay<Reply> way = callers.home(onReply);
-            way.attempt(() -> questions.ask(feature, Read.good(gathering), freshness, way));
-        }
-    }
-
-    @Override
     public <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
         Runnable again = () -> run(feature, plan, onReply);
         if (!isEarly(feature, again, onReply)) {

@@ -5,6 +5,9 @@ import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Freshness;
@@ -12,24 +15,21 @@ import io.windlass.kernel.partition.Position;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.ports.MemoryPool;
 import io.windlass.kernel.query.BoundLookup;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Runs the steps of one {@link Plan}. Used on the caller's loop. */
 final class PlanRun<S> {
-    private static final Answer SUCCESS = Answer.done(out -> {});
 
     private static final long PAUSE_NANOS = 2_000_000;
     private static final long PAUSE_NANOS_MAX = 128_000_000;
 
     private final Feature<S> feature;
     private final Submissions submissions;
+    private final Freshness freshness;
     private final ReplyWay<Reply> onReply;
     private final List<PartitionVerticle> partitions;
     private final Mailbox<Runnable> home;
@@ -40,12 +40,13 @@ final class PlanRun<S> {
     private long reservedBytes;
 
     /**
-     * The reply to the newest routed step, which the client gets if the plan ends with its answer.
+     * The reply to the newest routed command, which the client gets if the plan ends with its answer.
      */
     private Optional<Reply> routed = Optional.empty();
 
-    PlanRun(Feature<S> feature, Submissions submissions, Consumer<Reply> onReply) {
+    PlanRun(Feature<S> feature, Submissions submissions, Freshness freshness, Consumer<Reply> onReply) {
         this.feature = feature;
+        this.freshness = freshness;
         this.submissions = submissions;
         this.onReply = submissions.forwarding().callers().home(reply -> {
             release();
@@ -55,74 +56,70 @@ final class PlanRun<S> {
         this.home = submissions.forwarding().callers().home();
     }
 
-    /** The plan that was read, or one that reports why the request is malformed. */
-    static <S> Plan<S> orRefusal(Read<? extends Plan<S>> read) {
-        return read instanceof Read.Bad<?> bad
-                ? partitions -> new Plan.Done<>(bad.why())
-                : ((Read.Good<? extends Plan<S>>) read).value();
-    }
-
     void start(Plan<S> plan) {
         onReply.attempt(() -> run(plan.begin(partitions.size())));
     }
 
-    /** Goes through the mailbox, so that a long plan does not deepen the stack. */
-    private void resume(Supplier<Plan.Step<S>> next) {
-        home.put(() -> onReply.attempt(() -> run(next.get())));
+    /** An action goes through the mailbox, so that a long plan does not deepen the stack. */
+    private void resume(Plan.Pending<S, Answer> step, Answer answer) {
+        onReply.attempt(() -> {
+            Step<S, Answer> next = step.next().apply(answer);
+            if (next instanceof Plan.Pending) {
+                home.put(() -> onReply.attempt(() -> run(next)));
+            } else {
+                run(next);
+            }
+        });
     }
 
-    private void run(Plan.Step<S> step) {
-        if (step instanceof Plan.Ask<S> ask) {
-            ask(ask);
-        } else if (step instanceof Plan.Submit<S> submit) {
-            submissions.forwarding().deliver(feature, partitions.get(submit.partition()), submit.command(), reply -> {
-                hasSubmitted = true;
-                answered(List.of(reply), submit.then());
-            });
-        } else if (step instanceof Plan.Query<S> query) {
-            submissions
-                    .questions()
-                    .ask(feature, Read.good(query.asking()), Freshness.NEWEST, reply -> routed(reply, query.then()));
-        } else if (step instanceof Plan.Execute<S> execute) {
-            submissions.submit(feature, Read.good(execute.intent()), reply -> {
-                hasSubmitted = true;
-                routed(reply, execute.then());
-            });
-        } else if (step instanceof Plan.Retry<S> retry) {
-            pause(retry);
-        } else if (step instanceof Plan.Reserve<S> reserve) {
-            reserve(reserve);
-        } else if (step instanceof Plan.Call<S> call) {
-            call.call().accept(this::resume);
-        } else {
-            Answer answer = ((Plan.Done<S>) step).answer();
+    private void run(Step<S, Answer> next) {
+        if (!(next instanceof Plan.Pending<S, Answer> step)) {
+            Answer answer = next.answer();
             onReply.accept(routed.filter(reply -> reply.answer().equals(answer))
                     .orElseGet(() -> new Reply(answer, List.copyOf(positions.values()), false)));
+        } else if (step.action() instanceof Plan.Ask<S> ask) {
+            ask(ask.inquiries(), step);
+        } else if (step.action() instanceof Plan.Submit<S> submit) {
+            submit(submit.intent(), step);
+        } else if (step.action() instanceof Plan.Pause<S> pause) {
+            pause(pause.otherwise(), () -> resume(step, Plan.OK));
+        } else if (step.action() instanceof Plan.Reserve<S> reserve) {
+            reserve(reserve.bytes(), step);
+        } else {
+            ((Plan.Call<S>) step.action()).work().accept(() -> home.put(() -> resume(step, Plan.OK)));
         }
     }
 
-    private void routed(Reply reply, Function<Answer, Plan.Step<S>> then) {
-        if (NodeReplies.ELSEWHERE.equals(reply.answer())) {
-            // The request starts again on another node, unless it has changed something.
-            onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : reply);
-            return;
+    private void submit(Verb.Intent<S> intent, Plan.Pending<S, Answer> step) {
+        hasSubmitted = true;
+        if (intent.route().target() == Route.Target.INDEX) {
+            submissions
+                    .forwarding()
+                    .deliver(
+                            feature,
+                            partitions.get(intent.route().shift()),
+                            intent.command(),
+                            reply -> answered(List.of(reply), step));
+        } else {
+            submissions.submit(feature, Read.good(intent), reply -> {
+                routed = Optional.of(reply);
+                answered(List.of(reply), step);
+            });
         }
-        routed = Optional.of(reply);
-        answered(List.of(reply), then);
     }
 
     /**
      * A quarter of the memory for commands stays free for queued ones. A plan counts as half of it
      * at most, so that the largest ones run one at a time even in a small heap.
      */
-    private void reserve(Plan.Reserve<S> step) {
+    private void reserve(long wanted, Plan.Pending<S, Answer> step) {
         MemoryPool pool = memory();
-        long bytes = Math.min(step.bytes(), pool.limit() / 2);
+        long bytes = Math.min(wanted, pool.limit() / 2);
         if (pool.free() - bytes >= pool.limit() / 4 && pool.tryAcquire(bytes)) {
             reservedBytes += bytes;
-            run(step.then().get());
+            resume(step, Plan.OK);
         } else {
-            pause(new Plan.Retry<>(() -> step, NodeReplies.FULL));
+            pause(NodeReplies.FULL, () -> reserve(wanted, step));
         }
     }
 
@@ -136,44 +133,50 @@ final class PlanRun<S> {
         return partitions.get(0).settings().limits().budget().commands();
     }
 
-    private void pause(Plan.Retry<S> retry) {
+    private void pause(Answer otherwise, Runnable then) {
         if (System.nanoTime() - startNanos
                 >= partitions.get(0).settings().limits().waitNanos()) {
-            onReply.accept(Reply.of(retry.otherwise()));
+            onReply.accept(Reply.of(otherwise));
         } else {
-            home.later(() -> resume(retry.again()), pauseNanos);
+            home.later(then, pauseNanos);
             pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
         }
     }
 
-    private void ask(Plan.Ask<S> step) {
-        if (step.questions().isEmpty()) {
-            resume(() -> step.then().apply(SUCCESS));
-            return;
-        }
-        SharedWait wait = new SharedWait();
-        List<Reply> replies = new ArrayList<>();
-        Consumer<Reply> onPart = reply -> {
-            wait.end();
-            replies.add(reply);
-            if (replies.size() == step.questions().size()) {
-                answered(replies, step.then());
-            }
-        };
-        for (Map.Entry<Integer, BoundLookup<S>> one : step.questions().entrySet()) {
-            PartitionVerticle partition = partitions.get(one.getKey());
-            submissions
-                    .questions()
-                    .ask(feature, partition, one.getValue(), Freshness.NEWEST, Optional.of(wait), onPart);
+    /** A later read may go to another replica, which must not be behind the earlier one. */
+    private void ask(List<Verb.Inquiry<S>> inquiries, Plan.Pending<S, Answer> step) {
+        Optional<SharedWait> wait =
+                inquiries.stream().anyMatch(PlanRun::mayWait) ? Optional.of(new SharedWait()) : Optional.empty();
+        Freshness wanted = freshness.after(List.copyOf(positions.values()));
+        Map<Integer, Reply> replies = new TreeMap<>();
+        for (Verb.Inquiry<S> inquiry : inquiries) {
+            int index = inquiry.route().partition(partitions.size()).orElseThrow();
+            submissions.questions().ask(feature, partitions.get(index), inquiry.question(), wanted, wait, reply -> {
+                wait.ifPresent(SharedWait::end);
+                replies.put(index, reply);
+                if (replies.size() == inquiries.size()) {
+                    answered(List.copyOf(replies.values()), step);
+                }
+            });
         }
     }
 
-    private void answered(List<Reply> replies, Function<Answer, Plan.Step<S>> then) {
-        replies.forEach(reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));
+    private static boolean mayWait(Verb.Inquiry<?> inquiry) {
+        return inquiry.question() instanceof BoundLookup<?> bound
+                && bound.lookup().mayWait();
+    }
+
+    private void answered(List<Reply> replies, Plan.Pending<S, Answer> step) {
         Reply decisive = replies.stream()
                 .filter(reply -> !reply.isAccepted())
                 .findFirst()
                 .orElse(replies.get(0));
-        resume(() -> then.apply(decisive.answer()));
+        if (NodeReplies.ELSEWHERE.equals(decisive.answer())) {
+            // The request starts again on another node, unless it has changed something.
+            onReply.accept(hasSubmitted ? Reply.of(Unavailable.UNDER_WAY) : decisive);
+            return;
+        }
+        replies.forEach(reply -> reply.positions().forEach(at -> positions.put(at.partition(), at)));
+        resume(step, decisive.answer());
     }
 }

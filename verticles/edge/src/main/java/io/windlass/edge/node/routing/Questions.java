@@ -3,7 +3,6 @@ package io.windlass.edge.node.routing;
 import io.vertx.core.Vertx;
 import io.windlass.edge.node.hosting.PartitionVerticle;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
@@ -26,37 +25,6 @@ import java.util.function.Supplier;
  * @param relay present once the node has joined a cluster, as it has if it lacks any replica
  */
 record Questions(Vertx vertx, HostedGroups groups, ReplyMailboxes callers, Supplier<Relay> relay) {
-    /** Queries one partition or all of them, or replies with the parse error in {@code read}. */
-    <S> void ask(
-            Feature<S> feature, Read<? extends Verb.Asking<S>> read, Freshness freshness, Consumer<Reply> onReply) {
-        if (read instanceof Read.Bad<?> bad) {
-            onReply.accept(Reply.of(bad.why()));
-            return;
-        }
-        Verb.Asking<S> asking = ((Read.Good<? extends Verb.Asking<S>>) read).value();
-        if (asking instanceof Verb.Inquiry<S> inquiry) {
-            ask(feature, inquiry, freshness, onReply);
-            return;
-        }
-        List<PartitionVerticle> all = groups.of(feature);
-        new GatherRun<>(
-                        all.size(),
-                        (Verb.Gathering<S>) asking,
-                        (index, question, seen, onPart) ->
-                                ask(feature, all.get(index), question, freshness.after(seen), Optional.empty(), onPart),
-                        callers.home(onReply))
-                .start();
-    }
-
-    /** Reads all rows of all partitions, as they are or as they were. */
-    <S> void scan(Feature<S> feature, Verb.Scan<S> scan, Request request, ReplyWay<Reply> onReply) {
-        Optional<Verb.Gathering<S>> past = scan.past().apply(request);
-        if (past.isPresent()) {
-            ask(feature, Read.good(past.get()), Freshness.of(request), onReply);
-        } else {
-            ScanRun.start(this, scan.survey().apply(request), groups.of(feature), Freshness.of(request), onReply);
-        }
-    }
 
     /** Asks one partition. */
     <S> void ask(Feature<S> feature, Verb.Inquiry<S> inquiry, Freshness freshness, Consumer<Reply> onReply) {

@@ -6,6 +6,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.partition.Freshness;
 import io.windlass.kernel.partition.Reply;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,7 +30,16 @@ record Submissions(HostedGroups groups, Questions questions, Forwarding forwardi
 
     /** Runs the steps of a plan. */
     <S> void run(Feature<S> feature, Plan<S> plan, Consumer<Reply> onReply) {
-        new PlanRun<>(feature, this, onReply).start(plan);
+        new PlanRun<>(feature, this, Freshness.NEWEST, onReply).start(plan);
+    }
+
+    /** Asks one partition, or runs the steps of a plan that reads. */
+    <S> void ask(Feature<S> feature, Verb.Asking<S> asking, Freshness freshness, Consumer<Reply> onReply) {
+        if (asking instanceof Verb.Inquiry<S> inquiry) {
+            questions.ask(feature, inquiry, freshness, onReply);
+        } else {
+            new PlanRun<>(feature, this, freshness, onReply).start((Plan<S>) asking);
+        }
     }
 
     /** Has the command of an intent decided in the one partition of its route. */

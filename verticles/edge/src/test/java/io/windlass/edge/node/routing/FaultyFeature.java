@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Feature;
@@ -12,7 +13,6 @@ import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.Question;
@@ -123,14 +123,15 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
         }
     }
 
-    private record Gather(Stage fault, boolean isJoined) implements Verb.Gathering<Nothing> {
+    private record Gather(Stage fault, boolean isJoined) implements Plan<Nothing> {
         @Override
-        public BoundLookup<Nothing> question(int index) {
-            return new Part(fault).asQuestion();
+        public Plan.Step<Nothing, Answer> begin(int partitions) {
+            Plan.Step<Nothing, ?> parts =
+                    isJoined ? Plan.readAll(partitions, new Part(fault)) : Plan.find(Route.at(0), new Part(fault));
+            return parts.map(found -> answer().orElseThrow());
         }
 
-        @Override
-        public Optional<Answer> answer() {
+        private Optional<Answer> answer() {
             fault.reach(Stage.GATHER);
             return Optional.of(FaultyFeature.answer(fault));
         }
@@ -174,8 +175,7 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
                         907,
                         "join",
                         new Verb.Ask<>(RESULT, request -> Read.good(new Gather(request.get(STAGE), true)))),
-                endpoint(
-                        904, "prepare", new Verb.Prepare<>(RESULT, request -> Read.good(prepared(request.get(STAGE))))),
+                endpoint(904, "prepare", new Verb.Run<>(RESULT, request -> Read.good(prepared(request.get(STAGE))))),
                 endpoint(905, "survey", new Verb.Scan<>(RESULT, request -> new Look(request.get(STAGE)))),
                 new Endpoint<>(
                         906,
@@ -204,11 +204,12 @@ final class FaultyFeature implements Feature<FaultyFeature.Nothing> {
         return new Tell(fault);
     }
 
-    private static Verb.Preparation<Nothing> prepared(Stage fault) {
-        return new Verb.Preparation<>(inquiry(fault), () -> {
-            fault.reach(Stage.PREPARE);
-            return intent(fault);
-        });
+    private static Plan<Nothing> prepared(Stage fault) {
+        return partitions -> Plan.ask(inquiry(fault).route(), inquiry(fault).question())
+                .then(() -> {
+                    fault.reach(Stage.PREPARE);
+                    return Plan.submit(intent(fault));
+                });
     }
 
     private static Endpoint<Nothing> endpoint(int number, String path, Verb<Nothing> verb) {

@@ -13,6 +13,7 @@ import io.windlass.features.hotel.state.Stay;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Access;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -50,23 +51,22 @@ final class Cancellations {
             "Cancels and refunds a reservation",
             List.of(CANCELLED_ID, REASON, DRY_RUN, BY),
             Optional.empty(),
-            new Verb.Prepare<>(
+            new Verb.Run<>(
                     RecordEndpoint.result(HotelDocuments.Cancellation.class),
                     List.of(Answer.Success.DONE),
                     Cancellations::cancel));
 
     private Cancellations() {}
 
-    private static Read<Verb.Preparation<Hotels>> cancel(Request request) {
+    private static Read<Plan<Hotels>> cancel(Request request) {
         Reservation.Id id = new Reservation.Id(request.tenant(), request.get(CANCELLED_ID));
         Route route = Route.of(request.tenant(), id.reservationId());
         TermsQuestion question = new TermsQuestion(id);
         boolean isDryRun = request.find(DRY_RUN).equals(Optional.of("true"));
         boolean isByHotel = request.find(BY).equals(Optional.of("hotel"));
         String reason = request.find(REASON).orElse("");
-        return Read.good(new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, question),
-                () -> new Verb.Intent<>(
+        return Read.good(partitions -> Plan.ask(route, question)
+                .then(() -> Plan.submit(
                         route,
                         new CancelReservation(id, reason, isDryRun, isByHotel ? Terms.OF_HOTEL : question.terms))));
     }

@@ -5,35 +5,31 @@ import io.windlass.features.hotel.state.GuestIndex;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
-/** Lists reservations at all hotels, by the end of their holds. Used once. */
-final class ListGuestReservations implements Verb.Gathering<Hotels> {
+/** Lists reservations at all hotels, by the end of their holds. */
+final class ListGuestReservations implements Plan<Hotels> {
     private static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::nanos)
             .thenComparing(Place::reservationId)
             .reversed();
 
     private final Asked asked;
-    private final Map<Integer, List<Entry>> found = new TreeMap<>();
-    private int partitions;
 
     /** The request. */
     private record Asked(
@@ -107,46 +103,31 @@ final class ListGuestReservations implements Verb.Gathering<Hotels> {
     }
 
     static Endpoint<Hotels> endpoint(String path) {
-        RecordRequest<Asked> form = RecordRequest.of(Asked.class, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                627,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                "Lists all reservations, or those of a guest",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Ask<>(RecordEndpoint.result(GuestReservations.class), request -> of(form.read(request))));
-    }
-
-    private static Read<ListGuestReservations> of(Asked asked) {
-        return asked.email.isPresent() && asked.accountId.isPresent()
-                ? Read.bad(FieldType.INVALID_FIELD, "email", "send either email or account_id")
-                : Read.good(new ListGuestReservations(asked));
+        return RecordEndpoint.get(627, path, Endpoint.Scope.READ, "Lists all reservations, or those of a guest")
+                .reads(Asked.class, GuestReservations.class, (asked, request) -> new ListGuestReservations(asked));
     }
 
     @Override
-    public boolean asks(int index, int count) {
-        return !found.containsKey(index);
-    }
-
-    @Override
-    public BoundLookup<Hotels> question(int index) {
-        partitions = Math.max(partitions, index + 1);
-        return new Search(asked).into(part -> part.ifPresent(entries -> found.put(index, entries)));
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        if (found.size() < partitions) {
-            return Optional.empty();
+    public Step<Hotels, Answer> begin(int partitions) {
+        if (asked.email.isPresent() && asked.accountId.isPresent()) {
+            return Plan.refuse(new Malformed(FieldType.INVALID_FIELD, "email", "send either email or account_id"));
         }
-        List<Entry> all = found.values().stream()
+        return Plan.each(IntStream.range(0, partitions).mapToObj(Route::at).toList(), this::search)
+                .map(this::page);
+    }
+
+    private Step<Hotels, List<Entry>> search(Route route) {
+        return Plan.read(route, new Search(asked))
+                .then(found -> found.isPresent() ? Plan.done(found.get()) : search(route));
+    }
+
+    private Answer page(List<List<Entry>> parts) {
+        List<Entry> all = parts.stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(Entry::place, NEWEST_FIRST))
                 .toList();
-        return Optional.of(Answer.done(new GuestReservations(
+        return Answer.done(new GuestReservations(
                 all.stream().limit(asked.limit).map(Entry::booking).toList(),
-                Pages.next(all, asked.limit, one -> one.place.nanos + "." + one.place.reservationId))));
+                Pages.next(all, asked.limit, one -> one.place.nanos + "." + one.place.reservationId)));
     }
 }

@@ -5,21 +5,20 @@ import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists the reservations of a tenant whose guest lacks a refund. Used once. */
-final class ListStuckRefunds implements Verb.Gathering<Hotels> {
+/** Lists the reservations of a tenant whose guest lacks a refund. */
+record ListStuckRefunds(int tenant) implements Plan<Hotels> {
     static final Endpoint<Hotels> ENDPOINT = new Endpoint<>(
             626,
             Endpoint.Method.GET,
@@ -34,20 +33,16 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
 
     private static final int COUNT_MAX = 1_000;
 
-    private final int tenant;
-    private final List<Booking> found = new ArrayList<>();
-
-    private ListStuckRefunds(int tenant) {
-        this.tenant = tenant;
-    }
-
     /** The answer. */
     record StuckReservations(
             @Property("Up to 1,000 reservations.") List<Booking> reservations) implements RecordDocument {}
 
     @Override
-    public BoundLookup<Hotels> question(int index) {
-        return new Look(tenant, COUNT_MAX - found.size()).into(found::addAll);
+    public Step<Hotels, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new Look(tenant, COUNT_MAX))
+                .map(parts ->
+                        parts.stream().flatMap(List::stream).limit(COUNT_MAX).toList())
+                .map(found -> Answer.done(new StuckReservations(found)));
     }
 
     private record Look(int tenant, int room) implements RowLookup<Hotels, List<Booking>> {
@@ -63,10 +58,5 @@ final class ListStuckRefunds implements Verb.Gathering<Hotels> {
                     .map(one -> Booking.of(one, committed))
                     .toList();
         }
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        return Optional.of(Answer.done(new StuckReservations(List.copyOf(found))));
     }
 }

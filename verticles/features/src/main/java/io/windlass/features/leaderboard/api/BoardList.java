@@ -8,9 +8,8 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
@@ -25,14 +24,11 @@ import java.util.stream.LongStream;
  * Lists a tenant's leaderboards by id. They have no index, and only the loop knows their sizes, so
  * each round reads a bounded range of their numbers in every partition.
  */
-final class BoardList implements Verb.Gathering<Leaderboards> {
+final class BoardList implements Plan<Leaderboards> {
     private static final int PER_ROUND = 4_096;
 
     private final Request request;
     private final int limit;
-    private final TreeMap<String, Listed> first = new TreeMap<>();
-    private long after;
-    private boolean hasMore;
 
     /** A leaderboard, or one partition's part of it. */
     private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos) implements Document {
@@ -89,36 +85,33 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
     }
 
     @Override
-    public BoundLookup<Leaderboards> question(int index) {
-        return new ReadRange(
-                        request.tenant(),
-                        after,
-                        request.find(LeaderboardFields.PREFIX),
-                        request.find(LeaderboardFields.AFTER),
-                        limit)
-                .into(this::add);
+    public Step<Leaderboards, Answer> begin(int partitions) {
+        return read(partitions, 0, new TreeMap<>());
     }
 
-    private void add(Part part) {
-        hasMore |= part.hasMore;
-        part.first.forEach(one -> first.merge(one.id(), one, Listed::and));
-        while (first.size() > limit + 1) {
-            first.pollLastEntry();
-        }
+    private Step<Leaderboards, Answer> read(int partitions, long after, TreeMap<String, Listed> first) {
+        ReadRange range = new ReadRange(
+                request.tenant(),
+                after,
+                request.find(LeaderboardFields.PREFIX),
+                request.find(LeaderboardFields.AFTER),
+                limit);
+        return Plan.readAll(partitions, range).then(parts -> {
+            parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
+            while (first.size() > limit + 1) {
+                first.pollLastEntry();
+            }
+            return parts.stream().anyMatch(Part::hasMore)
+                    ? read(partitions, after + PER_ROUND, first)
+                    : Plan.done(page(List.copyOf(first.values())));
+        });
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (hasMore) {
-            hasMore = false;
-            after += PER_ROUND;
-            return Optional.empty();
-        }
-        List<Listed> all = List.copyOf(first.values());
+    private Answer page(List<Listed> all) {
         Optional<String> next = Pages.next(all, limit, Listed::id);
-        return Optional.of(Answer.done(out -> {
+        return Answer.done(out -> {
             out.list("leaderboards", List.<Document>copyOf(all.subList(0, Math.min(limit, all.size()))));
             next.ifPresentOrElse(id -> out.text("next_cursor", id), () -> out.absent("next_cursor"));
-        }));
+        });
     }
 }

@@ -19,6 +19,7 @@ import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.core.Tie;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -76,7 +77,7 @@ public final class LeaderboardEndpoints {
                             LeaderboardFields.ORDER,
                             LeaderboardFields.TIME_ZONE),
                     Optional.empty(),
-                    new Verb.Prepare<>(
+                    new Verb.Run<>(
                             LeaderboardResults.LEADERBOARD,
                             LeaderboardResults.DONE_OR_CREATED,
                             LeaderboardEndpoints::readOpening)),
@@ -101,7 +102,7 @@ public final class LeaderboardEndpoints {
     }
 
     /** Before opening a spread leaderboard, checks that no single-partition one has its id. */
-    private static Read<Verb.Preparation<Leaderboards>> readOpening(Request request) {
+    private static Read<Plan<Leaderboards>> readOpening(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.NEW_ID);
         boolean isSpread = request.find(LeaderboardFields.PARTITION).orElse(false);
@@ -129,9 +130,8 @@ public final class LeaderboardEndpoints {
                 request.find(LeaderboardFields.ORDER).orElse(false),
                 request.find(LeaderboardFields.TIME_ZONE).orElse(LeaderboardFields.USUAL_ZONE));
         Route home = Route.of(tenant, id);
-        return Read.good(new Verb.Preparation<>(
-                new Verb.Inquiry<>(home, (state, now) -> mayOpen(state, creation)),
-                () -> new Verb.Intent<>(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())));
+        return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation))
+                .then(() -> Plan.submit(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())));
     }
 
     private static Finding<Leaderboards> mayOpen(Leaderboards state, BoardCommand.CreateLeaderboard creation) {

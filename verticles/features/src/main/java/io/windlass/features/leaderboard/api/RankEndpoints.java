@@ -10,11 +10,11 @@ import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.SpreadNames;
-import io.windlass.features.leaderboard.spread.SpreadQuery;
 import io.windlass.features.leaderboard.spread.SpreadRanks;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -97,7 +97,7 @@ public final class RankEndpoints {
                     new Verb.Ask<>(
                             LeaderboardResults.SEASONS,
                             request -> SpreadNames.has(request)
-                                    ? SpreadQuery.of(request, Optional.empty(), SpreadRanks.seasons(request))
+                                    ? Read.good(SpreadRanks.plan(request, Optional.empty(), SpreadRanks::seasons))
                                     : Read.good(inquiry(request, RankEndpoints::seasons)))));
 
     private RankEndpoints() {}
@@ -124,7 +124,7 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round<?>> spread) {
+            Function<SpreadRanks, Plan.Step<Leaderboards, Document>> spread) {
         return ask(number, Endpoint.Method.GET, path, summary, own, result, reader, outside, spread);
     }
 
@@ -137,7 +137,7 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round<?>> spread) {
+            Function<SpreadRanks, Plan.Step<Leaderboards, Document>> spread) {
         List<Field<?>> fields = Stream.of(
                         Stream.of(LeaderboardFields.ID), own.stream(), Stream.of(LeaderboardFields.SEASON))
                 .<Field<?>>flatMap(some -> some)
@@ -153,7 +153,7 @@ public final class RankEndpoints {
                 new Verb.Ask<>(
                         result,
                         request -> SpreadNames.has(request)
-                                ? SpreadQuery.of(request, request.find(LeaderboardFields.SEASON), spread.apply(request))
+                                ? Read.good(SpreadRanks.plan(request, request.find(LeaderboardFields.SEASON), spread))
                                 : Read.good(inquiry(request, inSeason(request, reader, outside)))));
     }
 

@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.ScoreHistory;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -29,7 +30,7 @@ public final class RevocationEndpoints {
                             LeaderboardFields.REASON,
                             LeaderboardFields.SEASON),
                     Optional.empty(),
-                    new Verb.Prepare<>(LeaderboardResults.REVOKED, RevocationEndpoints::revoke)),
+                    new Verb.Run<>(LeaderboardResults.REVOKED, RevocationEndpoints::revoke)),
             new Endpoint<>(
                     212,
                     Endpoint.Method.GET,
@@ -56,7 +57,7 @@ public final class RevocationEndpoints {
 
     private RevocationEndpoints() {}
 
-    private static Read<Verb.Preparation<Leaderboards>> revoke(Request request) {
+    private static Read<Plan<Leaderboards>> revoke(Request request) {
         int tenant = request.tenant();
         String id = request.get(LeaderboardFields.ID);
         Route route = SpreadNames.routeOf(request, request.get(LeaderboardFields.USER_PATH));
@@ -65,8 +66,7 @@ public final class RevocationEndpoints {
                 request.find(LeaderboardFields.SEASON),
                 request.get(LeaderboardFields.FROM),
                 request.get(LeaderboardFields.REASON));
-        return Read.good(new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, history), () -> new Verb.Intent<>(route, history.command())));
+        return Read.good(partitions -> Plan.ask(route, history).then(() -> Plan.submit(route, history.command())));
     }
 
     private static Read<? extends Verb.Asking<Leaderboards>> history(Request request) {

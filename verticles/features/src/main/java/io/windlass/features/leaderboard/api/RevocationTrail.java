@@ -8,9 +8,8 @@ import io.windlass.features.leaderboard.core.ScoresRevoked;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -20,16 +19,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Lists revocations by following their backward chain through the log of one partition or of all
  * partitions.
  */
-final class RevocationTrail implements Verb.Gathering<Leaderboards> {
+final class RevocationTrail implements Plan<Leaderboards> {
     private final Request request;
     private final long from;
     private final int limit;
-    private final List<Found> all = new ArrayList<>();
 
     private record Found(long timeNanos, Document document) {}
 
@@ -40,21 +39,16 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
     }
 
     @Override
-    public boolean asks(int index, int partitions) {
-        return SpreadNames.has(request)
-                || SpreadNames.routeOf(request, "").partition(partitions).orElseThrow() == index;
-    }
-
-    @Override
-    public BoundLookup<Leaderboards> question(int index) {
+    public Step<Leaderboards, Answer> begin(int partitions) {
         Id128 name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
-        return new Follow(name, from + limit + 1).into(all::addAll);
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        all.sort(Comparator.comparingLong(Found::timeNanos).reversed());
-        return Optional.of(page());
+        IntStream indexes = SpreadNames.has(request)
+                ? IntStream.range(0, partitions)
+                : SpreadNames.routeOf(request, "").partition(partitions).stream();
+        return Plan.readEach(indexes, index -> new Follow(name, from + limit + 1))
+                .map(parts -> page(parts.stream()
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparingLong(Found::timeNanos).reversed())
+                        .toList()));
     }
 
     private record Follow(Id128 leaderboard, long most) implements Lookup<Leaderboards, List<Found>> {
@@ -84,7 +78,7 @@ final class RevocationTrail implements Verb.Gathering<Leaderboards> {
         }
     }
 
-    private Answer page() {
+    private Answer page(List<Found> all) {
         long next = from + limit;
         List<Document> entries =
                 all.stream().skip(from).limit(limit).map(Found::document).toList();

@@ -5,6 +5,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -13,7 +14,6 @@ import io.windlass.kernel.protocol.RespCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 
 /** The Redis commands that delete, expire and rename keys of any type. */
 final class KeyCommands {
@@ -32,9 +32,9 @@ final class KeyCommands {
                     Scope.SCORE,
                     "key",
                     "players",
-                    (words, key) -> partitions -> read(
-                            key,
-                            found -> found.expires() ? key.finish(SetExpiry.never(key.tenant(), key.key())) : done(0))),
+                    (words, key) -> partitions -> key.read()
+                            .then(found ->
+                                    found.expires() ? key.submit(SetExpiry.never(key.tenant(), key.key())) : done(0))),
             timeLeft("TTL", SECOND),
             timeLeft("PTTL", 1),
             rename("RENAME", false, "chess chess:old"),
@@ -62,17 +62,17 @@ final class KeyCommands {
                 usage.contains("[key ...]") ? CommandParts::ofKeys : List::of);
     }
 
-    private static Step<Leaderboards> read(KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
-        return KeyState.read(key.tenant(), key.key(), then);
-    }
-
-    private static Step<Leaderboards> done(long reply) {
-        return new Plan.Done<>(KeyCommand.number(reply));
+    private static Step<Leaderboards, Answer> done(long reply) {
+        return Plan.done(KeyCommand.number(reply));
     }
 
     private static RespCommand<Leaderboards> delete(String name, String example) {
         return command(
-                name, Scope.SCORE, "key [key ...]", example, (words, key) -> partitions -> read(key, key::delete));
+                name,
+                Scope.SCORE,
+                "key [key ...]",
+                example,
+                (words, key) -> partitions -> key.read().then(key::delete));
     }
 
     private static RespCommand<Leaderboards> expire(String name, String unit, int unitMillis, String example) {
@@ -84,7 +84,7 @@ final class KeyCommands {
             }
             SetExpiry command =
                     new SetExpiry(key.tenant(), key.key(), time * unitMillis, !name.endsWith("AT"), conditions);
-            return partitions -> read(key, found -> found.exists() ? key.finish(command) : done(0));
+            return partitions -> key.read().then(found -> found.exists() ? key.submit(command) : done(0));
         });
     }
 
@@ -118,15 +118,15 @@ final class KeyCommands {
                 Scope.READ,
                 "key",
                 "players",
-                (words, key) -> partitions -> read(key, found -> timeLeft(key, found, unitMillis)));
+                (words, key) -> partitions -> key.read().then(found -> timeLeft(key, found, unitMillis)));
     }
 
-    private static Step<Leaderboards> timeLeft(KeySteps key, KeyState found, int unitMillis) {
+    private static Step<Leaderboards, Answer> timeLeft(KeySteps key, KeyState found, int unitMillis) {
         if (!found.exists()) {
             return done(KeyCommand.ReadExpiry.MISSING);
         }
         return found.expires()
-                ? key.finish(new KeyCommand.ReadExpiry(key.tenant(), key.key(), unitMillis))
+                ? key.submit(new KeyCommand.ReadExpiry(key.tenant(), key.key(), unitMillis))
                 : done(KeyCommand.ReadExpiry.LASTING);
     }
 

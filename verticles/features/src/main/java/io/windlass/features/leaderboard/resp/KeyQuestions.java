@@ -9,17 +9,16 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.RespCommand;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The Redis commands that query keys of any type. An empty leaderboard does not count as a key,
@@ -91,7 +90,10 @@ final class KeyQuestions {
     }
 
     private static Read<Verb.Demand<Leaderboards>> countAll(int tenant, List<String> arguments) {
-        return new RedisArguments(arguments).end(() -> new KeyCount(tenant));
+        Plan<Leaderboards> plan = partitions -> Plan.readAll(partitions, new CountKeys(tenant))
+                .map(counts -> counts.stream().mapToLong(count -> count).sum())
+                .map(sum -> Answer.done(out -> out.number("count", sum)));
+        return new RedisArguments(arguments).end(() -> new Verb.Planned<>(plan));
     }
 
     private record CountKeys(int tenant) implements RowLookup<Leaderboards, Long> {
@@ -105,27 +107,6 @@ final class KeyQuestions {
                     .filter(row -> row.isHash() || new Members(state, state.find(row.name())).size() > 0)
                     .count();
             return state.countWithMembers(tenant) + state.keys().countHashes(tenant) - expired;
-        }
-    }
-
-    /** The number of keys in all partitions. */
-    private static final class KeyCount implements Verb.Gathering<Leaderboards> {
-        private final int tenant;
-        private long count;
-
-        KeyCount(int tenant) {
-            this.tenant = tenant;
-        }
-
-        @Override
-        public BoundLookup<Leaderboards> question(int index) {
-            return new CountKeys(tenant).into(found -> count += found);
-        }
-
-        @Override
-        public Optional<Answer> answer() {
-            long all = count;
-            return Optional.of(Answer.done(out -> out.number("count", all)));
         }
     }
 }

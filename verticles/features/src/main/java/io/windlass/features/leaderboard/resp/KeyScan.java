@@ -7,13 +7,13 @@ import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Scope;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.protocol.RespCommand;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -49,7 +49,6 @@ final class KeyScan implements Plan<Leaderboards> {
     private final ScanOptions options;
     private final boolean isWhole;
     private final List<String> keys = new ArrayList<>();
-    private Batch batch = new Batch(List.of(), 0, 0);
     private int examined;
     private int sections;
 
@@ -60,21 +59,21 @@ final class KeyScan implements Plan<Leaderboards> {
     }
 
     @Override
-    public Step<Leaderboards> begin(int partitions) {
+    public Step<Leaderboards, Answer> begin(int partitions) {
         sections = 2 * partitions;
         return read((int) (options.cursor() % SECTIONS), options.cursor() / SECTIONS);
     }
 
-    private Step<Leaderboards> read(int section, long position) {
+    private Step<Leaderboards, Answer> read(int section, long position) {
         if (section >= sections) {
-            return new Done<>(
+            return Plan.done(
                     isWhole ? Answer.done(out -> out.texts("keys", keys)) : ScanOptions.answer(0, "keys", keys));
         }
         if (keys.size() > KEYS_MAX) {
-            return new Done<>(RedisArguments.refusal("more than " + KEYS_MAX + " keys match: use SCAN"));
+            return Plan.done(RedisArguments.refusal("more than " + KEYS_MAX + " keys match: use SCAN"));
         }
         if (!isWhole && examined >= options.count()) {
-            return new Done<>(ScanOptions.answer(position * SECTIONS + section, "keys", keys));
+            return Plan.done(ScanOptions.answer(position * SECTIONS + section, "keys", keys));
         }
         boolean isOfHashes = section % 2 == 1;
         if (options.type()
@@ -83,11 +82,11 @@ final class KeyScan implements Plan<Leaderboards> {
             return read(section + 1, 0);
         }
         ListKeys list = new ListKeys(tenant, isOfHashes, position, options.count(), options.match());
-        return new Ask<>(Map.of(section / 2, list.into(found -> batch = found)), Plan.ifAccepted(() -> {
+        return Plan.read(Route.at(section / 2), list).then(batch -> {
             keys.addAll(batch.keys);
             examined += batch.examined;
             return read(batch.next == 0 ? section + 1 : section, batch.next);
-        }));
+        });
     }
 
     /** The matching keys of one step; {@code next} is 0 at the end of the section. */

@@ -9,16 +9,13 @@ import io.windlass.features.leaderboard.keyrules.SetExpiry;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * A key as a plan finds it in the committed rows.
@@ -38,7 +35,7 @@ record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, 
     /** The limit of the members that one command reads from its sources, and its destination. */
     static final int MEMBERS_MAX = 100_000;
 
-    private static final int NO_MEMBERS = -1;
+    static final int NO_MEMBERS = -1;
 
     /** The memory of a member with a usual name while a plan works on it. */
     private static final int MEMBER_BYTES = 400;
@@ -65,41 +62,15 @@ record KeyState(String type, long expiresAtMillis, int size, boolean mayExpire, 
         return expiresAtMillis != KeyRow.NEVER;
     }
 
-    /** The step that reads a key without its members. */
-    static Plan.Step<Leaderboards> read(int tenant, String key, Function<KeyState, Plan.Step<Leaderboards>> then) {
-        return read(tenant, key, NO_MEMBERS, then);
-    }
-
     /** The step that reserves memory for the members that a plan will read, or refuses them. */
-    static Plan.Step<Leaderboards> reserve(
-            long ofSources, KeyState destination, Supplier<Plan.Step<Leaderboards>> then) {
+    static Step<Leaderboards, Answer> reserve(long ofSources, KeyState destination) {
         return Math.max(ofSources, destination.size) > MEMBERS_MAX
-                ? new Plan.Done<>(TOO_MANY)
-                : new Plan.Reserve<>((ofSources + destination.size) * MEMBER_BYTES, then);
+                ? Plan.done(TOO_MANY)
+                : Plan.reserve((ofSources + destination.size) * MEMBER_BYTES);
     }
 
-    /** The step that reads a key with its members, and refuses more than {@code limit}. */
-    static Plan.Step<Leaderboards> read(
-            int tenant, String key, int limit, Function<KeyState, Plan.Step<Leaderboards>> then) {
-        return ask(tenant, key, new ReadKey(Leaderboards.name(tenant, key), limit, Optional.empty()), then);
-    }
-
-    /** The step that reads a key with those of {@code names} that it has, however large it is. */
-    static Plan.Step<Leaderboards> readAmong(
-            int tenant, String key, List<String> names, Function<KeyState, Plan.Step<Leaderboards>> then) {
-        return ask(tenant, key, new ReadKey(Leaderboards.name(tenant, key), NO_MEMBERS, Optional.of(names)), then);
-    }
-
-    private static Plan.Step<Leaderboards> ask(
-            int tenant, String key, ReadKey lookup, Function<KeyState, Plan.Step<Leaderboards>> then) {
-        KeyState[] found = new KeyState[1];
-        return new Plan.Query<>(
-                new Verb.Inquiry<>(Route.of(tenant, key), lookup.into(one -> found[0] = one)),
-                Plan.ifAccepted(() -> then.apply(found[0])));
-    }
-
-    private record ReadKey(Id128 name, int limit, Optional<List<String>> among)
-            implements Lookup<Leaderboards, KeyState> {
+    /** Reads a key with up to {@code limit} members, or with those {@code among} some names. */
+    record ReadKey(Id128 name, int limit, Optional<List<String>> among) implements Lookup<Leaderboards, KeyState> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<KeyState> found) {
             Members members = Members.of(state, name, now);

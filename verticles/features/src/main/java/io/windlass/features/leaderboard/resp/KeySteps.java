@@ -8,7 +8,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,29 +16,42 @@ import java.util.stream.Collectors;
 
 /** The steps that plans take on one key of a tenant. */
 record KeySteps(int tenant, String key) {
-    /** Submits a command to the key's partition, and goes on if it is accepted. */
-    Step<Leaderboards> execute(KeyCommand command, Supplier<Step<Leaderboards>> then) {
-        return new Plan.Execute<>(new Verb.Intent<>(Route.of(tenant, key), command), Plan.ifAccepted(then));
+    /** Reads the key without its members. */
+    Step<Leaderboards, KeyState> read() {
+        return read(KeyState.NO_MEMBERS);
     }
 
-    /** Submits a command, whose answer ends the plan. */
-    Step<Leaderboards> finish(KeyCommand command) {
-        return new Plan.Execute<>(new Verb.Intent<>(Route.of(tenant, key), command), Plan.Done::new);
+    /** Reads the key with its members, and refuses more than {@code limit}. */
+    Step<Leaderboards, KeyState> read(int limit) {
+        return read(limit, Optional.empty());
+    }
+
+    private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among) {
+        return Plan.read(Route.of(tenant, key), new KeyState.ReadKey(Leaderboards.name(tenant, key), limit, among));
+    }
+
+    /** Reads the key with those of {@code names} that it has, however large it is. */
+    Step<Leaderboards, KeyState> readAmong(List<String> names) {
+        return read(KeyState.NO_MEMBERS, Optional.of(names));
+    }
+
+    Step<Leaderboards, Answer> submit(KeyCommand command) {
+        return Plan.submit(Route.of(tenant, key), command);
     }
 
     /**
      * Deletes the key and answers whether it existed. A leaderboard without an expiry is only
      * emptied, because programs go on to report scores to it over HTTP.
      */
-    Step<Leaderboards> delete(KeyState found) {
+    Step<Leaderboards, Answer> delete(KeyState found) {
         Answer answer = KeyCommand.number(found.exists() ? 1 : 0);
         if (found.isHash() || found.expires()) {
-            return execute(new KeyCommand.DeleteKey(tenant, key, false), () -> new Plan.Done<>(answer));
+            return submit(new KeyCommand.DeleteKey(tenant, key, false)).map(success -> answer);
         }
         RangeRemoval.Range all = new RangeRemoval.Between(0, Integer.MAX_VALUE);
         return found.exists()
                 ? new RangeRemoval(tenant, key, RangeRemoval.Order.HIGHEST_FIRST, all, removed -> answer).begin(1)
-                : new Plan.Done<>(answer);
+                : Plan.done(answer);
     }
 
     /**
@@ -48,31 +60,26 @@ record KeySteps(int tenant, String key) {
      *
      * @param source the key from which the members move, if they do
      */
-    Step<Leaderboards> replace(
-            KeyState found,
-            List<ReplaceMembers.Member> members,
-            Optional<String> source,
-            Supplier<Step<Leaderboards>> then) {
+    Step<Leaderboards, Answer> replace(KeyState found, List<ReplaceMembers.Member> members, Optional<String> source) {
         Set<String> staying = members.stream().map(ReplaceMembers.Member::name).collect(Collectors.toSet());
         List<String> leaving = found.members().stream()
                 .map(ReplaceMembers.Member::name)
                 .filter(name -> !staying.contains(name))
                 .toList();
-        Supplier<Step<Leaderboards>> write =
-                () -> write(new ReplaceMembers(tenant, key, leaving, members, source), 0, then);
+        Supplier<Step<Leaderboards, Answer>> write =
+                () -> write(new ReplaceMembers(tenant, key, leaving, members, source), 0);
         if (found.isHash()) {
-            return execute(new KeyCommand.DeleteKey(tenant, key, false), write);
+            return submit(new KeyCommand.DeleteKey(tenant, key, false)).then(write);
         }
-        return found.expires() ? execute(SetExpiry.never(tenant, key), write) : write.get();
+        return found.expires() ? submit(SetExpiry.never(tenant, key)).then(write) : write.get();
     }
 
-    private Step<Leaderboards> write(ReplaceMembers all, int from, Supplier<Step<Leaderboards>> then) {
+    private Step<Leaderboards, Answer> write(ReplaceMembers all, int from) {
         if (from >= Math.max(all.removed().size(), all.added().size())) {
-            return then.get();
+            return Plan.done(Plan.OK);
         }
-        return execute(
-                new ReplaceMembers(tenant, key, part(all.removed(), from), part(all.added(), from), all.source()),
-                () -> write(all, from + ReplaceMembers.MEMBERS_MAX, then));
+        return submit(new ReplaceMembers(tenant, key, part(all.removed(), from), part(all.added(), from), all.source()))
+                .then(() -> write(all, from + ReplaceMembers.MEMBERS_MAX));
     }
 
     /** The elements of one step, beginning at {@code from}. */

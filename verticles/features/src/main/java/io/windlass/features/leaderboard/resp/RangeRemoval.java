@@ -13,7 +13,6 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Command;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Removes the members in a range of ranks or scores. Rules cannot read ranks, so each step looks up
@@ -47,7 +45,6 @@ final class RangeRemoval implements Plan<Leaderboards> {
     private final List<Entry> removed = new ArrayList<>();
     private Range range;
     private int left = Integer.MAX_VALUE;
-    private List<Entry> found = List.of();
 
     /** Computes the index range to remove, with the highest score at 0; a record of plain data. */
     interface Range {
@@ -86,44 +83,44 @@ final class RangeRemoval implements Plan<Leaderboards> {
     }
 
     @Override
-    public Step<Leaderboards> begin(int partitions) {
+    public Step<Leaderboards, Answer> begin(int partitions) {
         return lookUp(0);
     }
 
-    private Step<Leaderboards> lookUp(int retries) {
+    private Step<Leaderboards, Answer> lookUp(int retries) {
         Route route = Route.of(tenant, leaderboard);
-        Supplier<Step<Leaderboards>> remove = () -> found.isEmpty()
-                ? done()
-                : new Execute<>(new Verb.Intent<>(route, removal()), outcome -> decided(outcome, retries));
-        Find find = new Find(Leaderboards.name(tenant, leaderboard), range, order, left);
-        return new Query<>(new Verb.Inquiry<>(route, find.into(this::keep)), Plan.ifAccepted(remove));
+        return Plan.read(route, new Find(Leaderboards.name(tenant, leaderboard), range, order, left))
+                .then(part -> remove(route, part, retries));
     }
 
-    private Step<Leaderboards> decided(Answer outcome, int retries) {
-        if (outcome instanceof Answer.Accepted) {
-            removed.addAll(found);
-            left -= found.size();
-            return left == 0 ? done() : lookUp(0);
+    private Step<Leaderboards, Answer> remove(Route route, Part part, int retries) {
+        if (part.entries.isEmpty()) {
+            return done();
         }
-        if (!outcome.isStale()) {
-            return new Done<>(outcome);
-        }
-        return retries < RETRIES_MAX ? lookUp(retries + 1) : new Done<>(CONTENDED);
-    }
-
-    private Step<Leaderboards> done() {
-        return new Done<>(answer.apply(removed));
-    }
-
-    private void keep(Part part) {
-        found = part.entries;
         left = Math.min(left, part.places.length());
         if (order == Order.BY_PLACE) {
             range = new Between(part.places.from(), part.places.from() + left);
         }
+        return Plan.submit(route, removal(part.entries))
+                .then(
+                        success -> {
+                            removed.addAll(part.entries);
+                            left -= part.entries.size();
+                            return left == 0 ? done() : lookUp(0);
+                        },
+                        refusal -> {
+                            if (!refusal.isStale()) {
+                                return Plan.refuse(refusal);
+                            }
+                            return retries < RETRIES_MAX ? lookUp(retries + 1) : Plan.refuse(CONTENDED);
+                        });
     }
 
-    private Command<Leaderboards> removal() {
+    private Step<Leaderboards, Answer> done() {
+        return Plan.done(answer.apply(removed));
+    }
+
+    private Command<Leaderboards> removal(List<Entry> found) {
         List<Expected> expected = found.stream()
                 .map(one -> new Expected(Player.of(tenant, leaderboard, one.user()), Optional.of(one.points())))
                 .toList();

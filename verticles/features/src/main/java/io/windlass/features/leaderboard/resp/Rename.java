@@ -11,7 +11,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Route;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,81 +25,74 @@ record Rename(KeySteps from, KeySteps to, boolean isNewOnly) implements Plan<Lea
                     + " delete the source, and do not rename it again");
 
     @Override
-    public Step<Leaderboards> begin(int partitions) {
+    public Step<Leaderboards, Answer> begin(int partitions) {
         boolean isLocal = Route.of(from.tenant(), from.key(), to.key())
                 .partition(partitions)
                 .isPresent();
-        return KeyState.read(
-                from.tenant(),
-                from.key(),
-                source -> KeyState.read(to.tenant(), to.key(), target -> rename(source, target, isLocal)));
+        return from.read().then(source -> to.read().then(target -> rename(source, target, isLocal)));
     }
 
-    private static Step<Leaderboards> withMembers(KeySteps key, Function<KeyState, Step<Leaderboards>> then) {
-        return KeyState.read(key.tenant(), key.key(), KeyState.MEMBERS_MAX, then);
-    }
-
-    private Step<Leaderboards> rename(KeyState source, KeyState target, boolean isLocal) {
+    private Step<Leaderboards, Answer> rename(KeyState source, KeyState target, boolean isLocal) {
         if (!source.exists()) {
-            return new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY));
+            return Plan.refuse(KeyRejection.NO_SUCH_KEY);
         }
         if (isNewOnly && target.exists()) {
-            return new Done<>(KeyCommand.number(0));
+            return Plan.done(KeyCommand.number(0));
         }
         if (from.equals(to)) {
             return done();
         }
         if (source.isHash() && !isLocal) {
-            return new Done<>(Answer.rejected(KeyRejection.CROSS_SLOT));
+            return Plan.refuse(KeyRejection.CROSS_SLOT);
         }
         if (source.isHash()) {
             KeyCommand rename = new KeyCommand.RenameHash(to.tenant(), from.key(), to.key(), isNewOnly);
-            Step<Leaderboards> step = isNewOnly ? to.finish(rename) : to.execute(rename, this::done);
-            return target.isHash() ? step : Plan.after(to.delete(target), Plan.ifAccepted(() -> step));
+            Step<Leaderboards, Answer> step =
+                    isNewOnly ? to.submit(rename) : to.submit(rename).then(this::done);
+            return target.isHash() ? step : to.delete(target).then(() -> step);
         }
         if (source.expires() && !target.mayExpire()) {
-            return new Done<>(Answer.rejected(KeyRejection.LEADERBOARD_CANNOT_EXPIRE));
+            return Plan.refuse(KeyRejection.LEADERBOARD_CANNOT_EXPIRE);
         }
-        return KeyState.reserve(
-                source.size(), target, () -> withMembers(from, all -> withMembers(to, old -> move(all, old, isLocal))));
+        return KeyState.reserve(source.size(), target)
+                .then(() -> from.read(KeyState.MEMBERS_MAX))
+                .then(all -> to.read(KeyState.MEMBERS_MAX).then(old -> move(all, old, isLocal)));
     }
 
     /** The source may have gone since it was measured. */
-    private Step<Leaderboards> move(KeyState source, KeyState target, boolean isLocal) {
+    private Step<Leaderboards, Answer> move(KeyState source, KeyState target, boolean isLocal) {
         if (source.members().isEmpty()) {
-            return new Done<>(Answer.rejected(KeyRejection.NO_SUCH_KEY));
+            return Plan.refuse(KeyRejection.NO_SUCH_KEY);
         }
         boolean isOneStep = isLocal && Math.max(source.size(), target.size()) <= ReplaceMembers.MEMBERS_MAX;
-        return to.replace(
-                target,
-                source.members(),
-                isOneStep ? Optional.of(from.key()) : Optional.empty(),
-                () -> Plan.after(
-                        isOneStep ? moveExpiry(source) : release(source, 0, isLocal),
-                        answer -> new Done<>(answer instanceof Answer.Accepted ? answer : UNFINISHED)));
+        return to.replace(target, source.members(), isOneStep ? Optional.of(from.key()) : Optional.empty())
+                .then(() -> (isOneStep ? moveExpiry(source) : release(source, 0, isLocal))
+                        .recover(refusal -> Plan.refuse(UNFINISHED)));
     }
 
     /** Empties the source. Within a partition, each member takes its newest score along. */
-    private Step<Leaderboards> release(KeyState source, int first, boolean isLocal) {
+    private Step<Leaderboards, Answer> release(KeyState source, int first, boolean isLocal) {
         List<ReplaceMembers.Member> part = KeySteps.part(source.members(), first);
         if (part.isEmpty()) {
             return moveExpiry(source);
         }
-        Supplier<Step<Leaderboards>> rest = () -> release(source, first + part.size(), isLocal);
+        Supplier<Step<Leaderboards, Answer>> rest = () -> release(source, first + part.size(), isLocal);
         return isLocal
-                ? to.execute(new ReplaceMembers(to.tenant(), to.key(), List.of(), part, Optional.of(from.key())), rest)
-                : from.execute(new ReleaseMembers(from.tenant(), from.key(), part), rest);
+                ? to.submit(new ReplaceMembers(to.tenant(), to.key(), List.of(), part, Optional.of(from.key())))
+                        .then(rest)
+                : from.submit(new ReleaseMembers(from.tenant(), from.key(), part))
+                        .then(rest);
     }
 
-    private Step<Leaderboards> moveExpiry(KeyState source) {
+    private Step<Leaderboards, Answer> moveExpiry(KeyState source) {
         return source.expires()
-                ? to.execute(
-                        new SetExpiry(to.tenant(), to.key(), source.expiresAtMillis(), false, 0),
-                        () -> from.execute(SetExpiry.never(from.tenant(), from.key()), this::done))
+                ? to.submit(new SetExpiry(to.tenant(), to.key(), source.expiresAtMillis(), false, 0))
+                        .then(() -> from.submit(SetExpiry.never(from.tenant(), from.key()))
+                                .then(this::done))
                 : done();
     }
 
-    private Step<Leaderboards> done() {
-        return new Done<>(isNewOnly ? KeyCommand.number(1) : KeyCommand.OK);
+    private Step<Leaderboards, Answer> done() {
+        return Plan.done(isNewOnly ? KeyCommand.number(1) : KeyCommand.OK);
     }
 }

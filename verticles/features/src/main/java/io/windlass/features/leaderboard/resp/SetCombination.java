@@ -33,9 +33,8 @@ final class SetCombination implements Plan<Leaderboards> {
 
     private final KeySteps destination;
     private final boolean isIntersection;
-    private final List<String> sources = new ArrayList<>();
+    private final List<KeySteps> sources = new ArrayList<>();
     private final List<BigDecimal> weights = new ArrayList<>();
-    private final List<Integer> sizes = new ArrayList<>();
     private final Map<String, Total> totals = new LinkedHashMap<>();
     private BinaryOperator<BigDecimal> aggregate = BigDecimal::add;
     private int left = KeyState.MEMBERS_MAX;
@@ -74,7 +73,7 @@ final class SetCombination implements Plan<Leaderboards> {
             words.refuse("a command has at most " + SOURCES_MAX + " sources");
         } else {
             for (int i = 0; i < count; i++) {
-                sources.add(words.sought(LeaderboardFields.KEY));
+                sources.add(new KeySteps(destination.tenant(), words.sought(LeaderboardFields.KEY)));
                 weights.add(BigDecimal.ONE);
             }
         }
@@ -99,22 +98,19 @@ final class SetCombination implements Plan<Leaderboards> {
     }
 
     @Override
-    public Step<Leaderboards> begin(int partitions) {
-        return measure();
+    public Step<Leaderboards, Answer> begin(int partitions) {
+        return Plan.each(sources, SetCombination::measure)
+                .then(sizes -> destination.read().then(found -> reserve(sizes, found)))
+                .then(() -> read(0));
     }
 
-    private Step<Leaderboards> measure() {
-        if (sizes.size() == sources.size()) {
-            return KeyState.read(destination.tenant(), destination.key(), this::reserve);
-        }
-        return KeyState.read(destination.tenant(), sources.get(sizes.size()), found -> {
-            sizes.add(found.size());
-            return found.isHash() ? new Done<>(Answer.rejected(KeyRejection.WRONG_TYPE)) : measure();
-        });
+    private static Step<Leaderboards, Integer> measure(KeySteps source) {
+        return source.read()
+                .then(found -> found.isHash() ? Plan.refuse(KeyRejection.WRONG_TYPE) : Plan.done(found.size()));
     }
 
     /** An intersection reads its smallest source, and looks up only those members in the others. */
-    private Step<Leaderboards> reserve(KeyState found) {
+    private Step<Leaderboards, Answer> reserve(List<Integer> sizes, KeyState found) {
         long members = sizes.stream().mapToLong(size -> size).sum();
         if (isIntersection) {
             int smallest = sizes.indexOf(Collections.min(sizes));
@@ -122,21 +118,19 @@ final class SetCombination implements Plan<Leaderboards> {
             Collections.swap(weights, 0, smallest);
             members = (long) sizes.get(smallest) * Math.max(1, sources.size() - 1);
         }
-        return KeyState.reserve(members, found, () -> read(0));
+        return KeyState.reserve(members, found);
     }
 
-    private Step<Leaderboards> read(int index) {
-        int tenant = destination.tenant();
+    private Step<Leaderboards, Answer> read(int index) {
         if (index == sources.size()) {
-            return KeyState.read(tenant, destination.key(), KeyState.MEMBERS_MAX, this::store);
+            return destination.read(KeyState.MEMBERS_MAX).then(this::store);
         }
-        return isIntersection && index > 0
-                ? KeyState.readAmong(
-                        tenant, sources.get(index), List.copyOf(totals.keySet()), found -> add(index, found))
-                : KeyState.read(tenant, sources.get(index), left, found -> add(index, found));
+        KeySteps source = sources.get(index);
+        return (isIntersection && index > 0 ? source.readAmong(List.copyOf(totals.keySet())) : source.read(left))
+                .then(found -> add(index, found));
     }
 
-    private Step<Leaderboards> add(int index, KeyState source) {
+    private Step<Leaderboards, Answer> add(int index, KeyState source) {
 
         left -= source.members().size();
         for (ReplaceMembers.Member member : source.members()) {
@@ -148,19 +142,17 @@ final class SetCombination implements Plan<Leaderboards> {
         return read(index + 1);
     }
 
-    private Step<Leaderboards> store(KeyState found) {
+    private Step<Leaderboards, Answer> store(KeyState found) {
         totals.values().removeIf(total -> isIntersection && total.sources < sources.size());
         List<ReplaceMembers.Member> members = new ArrayList<>();
         for (Map.Entry<String, Total> total : totals.entrySet()) {
             BigDecimal score = total.getValue().score;
             Optional<Long> whole = RedisNumbers.whole(score);
             if (whole.isEmpty()) {
-                return new Done<>(
-                        RedisArguments.refusal("score " + score.toPlainString() + " is not a 64-bit integer"));
+                return Plan.done(RedisArguments.refusal("score " + score.toPlainString() + " is not a 64-bit integer"));
             }
             members.add(new ReplaceMembers.Member(total.getKey(), whole.get()));
         }
-        return destination.replace(
-                found, members, Optional.empty(), () -> new Done<>(KeyCommand.number(members.size())));
+        return destination.replace(found, members, Optional.empty()).map(success -> KeyCommand.number(members.size()));
     }
 }

@@ -6,41 +6,33 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** Collects the sandbox's charges and refunds of a day, a few in each round. Used once. */
-final class SandboxDay implements Verb.Gathering<Payments> {
+/** Collects the sandbox's charges and refunds of a day, a few in each round. */
+record SandboxDay(int tenant, UtcDay day) implements Plan<Payments> {
     private static final int ENTRIES_MAX = 100_000;
     private static final int ROUND_ENTRIES = 500;
 
-    private final int tenant;
-    private final UtcDay day;
-    private final List<SettlementItem> entries = new ArrayList<>();
-    private long nextNanos;
-
-    SandboxDay(int tenant, UtcDay day) {
-        this.tenant = tenant;
-        this.day = day;
-        this.nextNanos = day.firstNanos();
+    @Override
+    public Step<Payments, Answer> begin(int partitions) {
+        return read(day.firstNanos(), new ArrayList<>());
     }
 
-    @Override
-    public boolean asks(int index, int partitions) {
-        return Home.isAt(tenant, index, partitions);
-    }
-
-    @Override
-    public BoundLookup<Payments> question(int index) {
-        return new Look(tenant, nextNanos, day.lastNanos()).into(part -> {
-            entries.addAll(part.entries);
-            nextNanos = part.lastNanos + 1;
-        });
+    private Step<Payments, Answer> read(long fromNanos, List<SettlementItem> entries) {
+        return Plan.read(Home.route(tenant), new Look(tenant, fromNanos, day.lastNanos()))
+                .then(part -> {
+                    entries.addAll(part.entries);
+                    if (entries.size() > ENTRIES_MAX) {
+                        return Plan.refuse(PaymentRejection.DAY_TOO_LARGE);
+                    }
+                    return part.lastNanos < day.lastNanos()
+                            ? read(part.lastNanos + 1, entries)
+                            : Plan.done(Answer.done(new BookQuestion.Entries(entries)));
+                });
     }
 
     /** The entries up to a time. */
@@ -54,15 +46,5 @@ final class SandboxDay implements Verb.Gathering<Payments> {
             committed.archive().requireFetched();
             return new Part(found, last);
         }
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        if (entries.size() > ENTRIES_MAX) {
-            return Optional.of(Answer.rejected(PaymentRejection.DAY_TOO_LARGE));
-        }
-        return nextNanos <= day.lastNanos()
-                ? Optional.empty()
-                : Optional.of(Answer.done(new BookQuestion.Entries(List.copyOf(entries))));
     }
 }

@@ -13,6 +13,7 @@ import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.protocol.Page;
@@ -133,24 +134,21 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         return line.currency().isEmpty() && meant.size() == 1 ? meant.get(0) : line.currency();
     }
 
-    private Plan.Step<Payments> step() {
+    private Step<Payments, Answer> step() {
         if (!lines.isEmpty() || (isEnding && !isCompared)) {
-            return new Plan.Query<>(Home.ask(request.tenant(), this), Plan.ifAccepted(this::step));
+            return Plan.ask(Home.route(request.tenant()), this).then(this::step);
         }
         if (!isEnding) {
-            return new Plan.Done<>(GO_ON);
+            return Plan.done(GO_ON);
         }
         int tenant = request.tenant();
         Comparison comparison = begun.orElseThrow();
         String psp = comparison.isStripe() ? STRIPE : SANDBOX;
-        Plan.Step<Payments> store = new Plan.Execute<>(
-                Home.intent(
-                        tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)),
-                Plan.Done::new);
+        Step<Payments, Answer> store = Plan.submit(Home.intent(
+                tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)));
         return settings.isUpgraded().getAsBoolean()
-                ? new Plan.Execute<>(
-                        Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)),
-                        Plan.ifAccepted(() -> store))
+                ? Plan.submit(Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)))
+                        .then(() -> store)
                 : store;
     }
 

@@ -16,11 +16,6 @@ public final class Home {
         return Route.of(tenant, Ledger.PREFIX);
     }
 
-    /** Whether the partition with this index is the tenant's. */
-    public static boolean isAt(int tenant, int index, int partitions) {
-        return route(tenant).partition(partitions).orElseThrow() == index;
-    }
-
     public static Read<Verb.Intent<Payments>> submit(int tenant, Command<Payments> command) {
         return Read.good(intent(tenant, command));
     }

@@ -4,12 +4,12 @@ import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.field.FieldType;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,43 +21,42 @@ import java.util.function.Consumer;
  * Collects the page of a {@link Listing}. A filter may have to pass many rows, so each round
  * examines only a few and lets the partition go on in between. Used once.
  */
-public final class ListWalk<R, T> implements Verb.Gathering<Payments> {
+public final class ListWalk<R, T> implements Plan<Payments> {
     private static final int ROUND_ROWS = 300;
 
     private final Listing<R, T> listing;
     private final List<R> rows = new ArrayList<>();
     private final List<T> items = new ArrayList<>();
-    private Optional<R> last = Optional.empty();
-
-    private boolean hasMore;
-    private boolean isFull;
 
     public ListWalk(Listing<R, T> listing) {
         this.listing = listing;
     }
 
     @Override
-    public boolean asks(int index, int partitions) {
-        return Home.isAt(listing.tenant(), index, partitions);
+    public Step<Payments, Answer> begin(int partitions) {
+        return read(Optional.empty(), Math.min(listing.limit() + 1, ROUND_ROWS));
     }
 
-    @Override
-    public BoundLookup<Payments> question(int index) {
-        int count = last.isEmpty() ? Math.min(listing.limit() + 1, ROUND_ROWS) : ROUND_ROWS;
-        return new Look<>(listing, last, count).into(this::add);
+    private Step<Payments, Answer> read(Optional<R> last, int count) {
+        return Plan.read(Home.route(listing.tenant()), new Look<>(listing, last, count))
+                .then(this::add);
     }
 
-    private void add(Part<R, T> part) {
-        hasMore = part.hasMore;
-        for (int i = 0; i < part.rows.size() && !isFull; i++) {
-            List<T> shown = part.items.get(i);
-            isFull = !shown.isEmpty() && rows.size() == listing.limit();
-            if (!shown.isEmpty() && !isFull) {
+    private Step<Payments, Answer> add(Part<R, T> part) {
+        for (int i = 0; i < part.rows.size(); i++) {
+            if (!part.items.get(i).isEmpty()) {
                 rows.add(part.rows.get(i));
-                items.addAll(shown);
+                if (rows.size() > listing.limit()) {
+                    return page();
+                }
+                items.addAll(part.items.get(i));
             }
-            last = Optional.of(part.rows.get(i));
         }
+        return part.hasMore ? read(Optional.of(part.rows.get(part.rows.size() - 1)), ROUND_ROWS) : page();
+    }
+
+    private Step<Payments, Answer> page() {
+        return Plan.done(Answer.done(listing.page(items, Pages.next(rows, listing.limit(), listing::id))));
     }
 
     /** The rows of one round, each with its items. */
@@ -102,12 +101,5 @@ public final class ListWalk<R, T> implements Verb.Gathering<Payments> {
                     .limit(count)
                     .toList();
         }
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-
-        Optional<String> next = isFull ? Optional.of(listing.id(rows.get(rows.size() - 1))) : Optional.empty();
-        return hasMore && !isFull ? Optional.empty() : Optional.of(Answer.done(listing.page(List.copyOf(items), next)));
     }
 }

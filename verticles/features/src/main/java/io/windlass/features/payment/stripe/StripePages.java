@@ -13,6 +13,7 @@ import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint.Method;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
@@ -89,8 +90,11 @@ public record StripePages(PaymentSettings settings) {
         return acknowledged(
                 webhook.isOfSession()
                         ? new Verb.Submit<>(RESULT, ignored -> Read.good(webhook.ofSession()))
-                        : new Verb.Prepare<>(
-                                RESULT, ignored -> Read.good(new Verb.Preparation<>(webhook, webhook::intent))));
+                        : new Verb.Run<>(
+                                RESULT,
+                                ignored -> Read.good(partitions -> webhook.find(partitions)
+                                        .map(webhook::intent)
+                                        .then(Plan::submit))));
     }
 
     /** Reads a webhook whose secret is in the tenant's partition. */
@@ -98,10 +102,11 @@ public record StripePages(PaymentSettings settings) {
         String number = request.path().get(0);
         int tenant = number.matches("[0-9]{1,9}") ? Integer.parseInt(number) : 0;
         StripeWebhook webhook = new StripeWebhook(request.members(), settings, Optional.of(tenant));
-        return acknowledged(new Verb.Prepare<>(
+        return acknowledged(new Verb.Run<>(
                 RESULT,
-                ignored -> Read.good(new Verb.Preparation<>(
-                        webhook, () -> isSigned(request, webhook.secret()) ? webhook.intent() : forged()))));
+                ignored -> Read.good(partitions -> webhook.find(partitions)
+                        .map(found -> isSigned(request, found.secret()) ? webhook.intent(found) : forged())
+                        .then(Plan::submit))));
     }
 
     /** A command that is refused for its signature. */

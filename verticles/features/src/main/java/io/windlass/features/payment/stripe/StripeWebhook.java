@@ -11,10 +11,10 @@ import io.windlass.features.payment.state.ProviderReport;
 import io.windlass.features.payment.state.Psp;
 import io.windlass.features.payment.state.StripeAccount;
 import io.windlass.features.payment.state.StripeFeed;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.JsonMembers;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
@@ -23,11 +23,10 @@ import java.util.stream.Stream;
 
 /**
  * A webhook of Stripe: a question that finds its payment, then a command. Refunds and disputes name
- * only a payment intent, so on the node's account any tenant may have the payment. Used once.
+ * only a payment intent, so on the node's account any tenant may have the payment.
  */
-final class StripeWebhook implements Verb.Gathering<Payments> {
+final class StripeWebhook {
     private static final int FEEDS_MAX = 100_000;
-    private static final Answer FOUND = Answer.done(out -> {});
 
     private final String type;
     private final JsonMembers object;
@@ -35,9 +34,6 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
 
     /** The tenant whose own account has sent it; empty for the node's account. */
     private final Optional<Integer> sender;
-
-    private Optional<StripeAccount> account = Optional.empty();
-    private Optional<Payment.Id> payment = Optional.empty();
 
     StripeWebhook(JsonMembers event, PaymentSettings settings, Optional<Integer> sender) {
         this.type = event.text("type").orElse("");
@@ -64,32 +60,26 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
         return Home.intent(named().tenant(), StripeCommand.NoteSession.ofWebhook(named(), type, object));
     }
 
-    /** The secret of the sender's account, once the question is answered; empty for none. */
-    String secret() {
-        return account.map(StripeAccount::webhookSecret).orElse("");
-    }
-
-    @Override
-    public boolean asks(int index, int partitions) {
-        return sender.map(tenant -> Home.isAt(tenant, index, partitions)).orElse(true);
-    }
-
-    @Override
-    public BoundLookup<Payments> question(int index) {
+    /** Finds the account of the sender, and the payment. */
+    Step<Payments, Found> find(int partitions) {
         String intent = StripeObjects.id(object, type.startsWith("payment_intent.") ? "id" : "payment_intent");
         Optional<Payment.Id> session = isOfSession() ? Optional.of(named()) : Optional.empty();
-        return new Find(sender, session, intent, settings.psp()).into(found -> {
-            account = found.account.or(() -> account);
-            payment = found.payment.or(() -> payment);
-        });
+        Find find = new Find(sender, session, intent, settings.psp());
+        return sender.isPresent()
+                ? Plan.read(Home.route(sender.get()), find)
+                : Plan.readAll(partitions, find)
+                        .map(all -> all.stream()
+                                .filter(one -> one.payment.isPresent())
+                                .findFirst()
+                                .orElse(all.get(0)));
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        return Optional.of(FOUND);
+    record Found(Optional<StripeAccount> account, Optional<Payment.Id> payment) {
+        /** The secret of the sender's account; empty for none. */
+        String secret() {
+            return account.map(StripeAccount::webhookSecret).orElse("");
+        }
     }
-
-    private record Found(Optional<StripeAccount> account, Optional<Payment.Id> payment) {}
 
     /** Finds the payment that a session names, or else that of a payment intent. */
     private record Find(Optional<Integer> sender, Optional<Payment.Id> session, String intent, Psp ofNode)
@@ -126,16 +116,19 @@ final class StripeWebhook implements Verb.Gathering<Payments> {
         return new StripeFeed.Id(tenant, account.map(StripeAccount::psp).orElse(Psp.NONE));
     }
 
-    private StripeFeed.Id feed() {
-        return sender.map(tenant -> ownFeed(tenant, account))
+    private StripeFeed.Id feed(Found found) {
+        return sender.map(tenant -> ownFeed(tenant, found.account))
                 .orElseGet(() -> new StripeFeed.Id(
-                        payment.map(Payment.Id::tenant).orElse(settings.stripe().owner()), settings.psp()));
+                        found.payment
+                                .map(Payment.Id::tenant)
+                                .orElse(settings.stripe().owner()),
+                        settings.psp()));
     }
 
     /** The command, once the question is answered. */
-    Verb.Intent<Payments> intent() {
-        StripeFeed.Id feed = feed();
-        Payment.Id id = payment.orElse(new Payment.Id(feed.tenant(), ""));
+    Verb.Intent<Payments> intent(Found found) {
+        StripeFeed.Id feed = feed(found);
+        Payment.Id id = found.payment.orElse(new Payment.Id(feed.tenant(), ""));
         if (isOfSession() || !settings.isUpgraded().getAsBoolean()) {
             return Home.intent(id.tenant(), StripeCommand.NoteSession.ofWebhook(id, type, object));
         }

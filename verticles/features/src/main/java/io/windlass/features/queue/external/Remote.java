@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Steps of plans that call the Kafka cluster behind {@code queue.backend=kafka}. */
@@ -26,17 +25,12 @@ record Remote(RemoteBroker broker) {
     static final long PAUSE_NANOS = 100_000_000;
 
     /** Runs work on a worker; a failure ends the plan. */
-    Step<Topics> call(Function<Session, Step<Topics>> work) {
-        return call(work, Plan.Done::new);
+    <T> Step<Topics, T> call(Function<Session, Step<Topics, T>> work) {
+        return Plan.call(resume -> broker.call(work, resume, failure -> resume.accept(Plan.refuse(failure))));
     }
 
-    Step<Topics> call(Function<Session, Step<Topics>> work, Function<Answer, Step<Topics>> onFailure) {
-        return new Plan.Call<>(resume -> broker.call(
-                work, step -> resume.accept(() -> step), failure -> resume.accept(() -> onFailure.apply(failure))));
-    }
-
-    Step<Topics> pause(Supplier<Step<Topics>> then) {
-        return new Plan.Call<>(resume -> broker.schedule(() -> resume.accept(then), PAUSE_NANOS));
+    Step<Topics, Answer> pause() {
+        return Plan.call(resume -> broker.schedule(() -> resume.accept(Plan.done(Plan.OK)), PAUSE_NANOS));
     }
 
     /** The reason why Kafka has no such lane. */
@@ -60,12 +54,8 @@ record Remote(RemoteBroker broker) {
         return new Malformed(FieldType.INVALID_FIELD, field, what + " is missing with queue.backend=kafka");
     }
 
-    static Step<Topics> done(Document document) {
-        return new Plan.Done<>(Answer.done(document));
-    }
-
-    static Step<Topics> refused(QueueRejection why) {
-        return new Plan.Done<>(Answer.rejected(why));
+    static Step<Topics, Answer> done(Document document) {
+        return Plan.done(Answer.done(document));
     }
 
     /** The end offsets of lanes, without those that another program has deleted in Kafka. */

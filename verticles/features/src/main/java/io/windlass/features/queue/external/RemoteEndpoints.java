@@ -2,7 +2,6 @@ package io.windlass.features.queue.external;
 
 import io.windlass.base.check.Invariant;
 import io.windlass.features.queue.groups.GroupPlans;
-import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.http.GroupEndpoints;
 import io.windlass.features.queue.http.LetterEndpoints;
 import io.windlass.features.queue.http.ListGroups;
@@ -18,6 +17,7 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.ListTopics;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
@@ -103,7 +103,7 @@ public final class RemoteEndpoints {
             case "POST leave" -> runs(GroupEndpoints.LeaveRequest.class, (in, leave) -> leave.run(in.logs.count()));
             case "GET groups" -> runs(ListGroups.class, (in, list) -> list.run(in.logs.count()));
             case "DELETE messages" ->
-                runs(PurgeRequest.class, (in, purge) -> new Plan.Done<>(Remote.unsupported("", "purging")));
+                runs(PurgeRequest.class, (in, purge) -> Plan.done(Remote.unsupported("", "purging")));
             case "POST offsets" ->
                 runs(
                         GroupEndpoints.OffsetsRequest.class,
@@ -111,13 +111,14 @@ public final class RemoteEndpoints {
             case "GET {group}" -> runs(Group.Id.class, (in, id) -> in.groups().show(id));
             case "DELETE {group}" ->
                 runs(Group.Id.class, (in, id) -> GroupPlans.remove(id).begin(in.logs.count()));
-            case "POST redrive" -> redrive();
+            case "POST redrive" ->
+                runs(LetterEndpoints.RedriveRequest.class, (in, redrive) -> redrive.run(in.logs.count()));
             case "GET live" -> live();
             default -> throw new Invariant("no way to serve " + path + " from Kafka");
         };
     }
 
-    private <R> Endpoint<Topics> runs(Class<R> type, BiFunction<Backend, R, Step<Topics>> first) {
+    private <R> Endpoint<Topics> runs(Class<R> type, BiFunction<Backend, R, Step<Topics, Answer>> first) {
         RecordRequest<R> form = form(type);
         return runs(form, (in, request) -> first.apply(in, form.read(request)));
     }
@@ -127,20 +128,13 @@ public final class RemoteEndpoints {
         return runs(form, (in, request) -> in.topics().put(TopicRequest.change(form, request)));
     }
 
-    private Endpoint<Topics> runs(RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics>> first) {
+    private Endpoint<Topics> runs(RecordRequest<?> form, BiFunction<Backend, Request, Step<Topics, Answer>> first) {
         Verb.Single<Topics> verb = (Verb.Single<Topics>) embedded.verb();
         Verb.Reader<Plan<Topics>> reader = mirrored(request -> count -> {
             Logs logs = new Logs(MIRROR_TENANT, count);
             return first.apply(new Backend(remote, logs, request), request);
         });
         return with(form, new Verb.Run<>(verb.result(), verb.successes(), reader));
-    }
-
-    private Endpoint<Topics> redrive() {
-        var form = form(LetterEndpoints.RedriveRequest.class);
-        return with(
-                form,
-                new Verb.Prepare<>(Redriven.RESULT, mirrored(request -> LetterEndpoints.redrive(form.read(request)))));
     }
 
     private Endpoint<Topics> live() {

@@ -29,14 +29,15 @@ import java.util.Set;
  * so any node serves any member. Committed offsets are copied to Kafka.
  */
 record RemoteGroups(Remote remote, Logs logs) {
-    Step<Topics> poll(PollRequest request, Request client) {
+    Step<Topics, Answer> poll(PollRequest request, Request client) {
         Plan<Topics> poll = Poll.plan(request, new RemoteSource(remote, logs), logs.spread(), client);
         List<String> topics = request.sorted();
         return new RemoteTopics(remote, logs)
-                .refresh(topics, () -> exported(poll, request.group(), request.autoAck() ? topics : List.of()));
+                .refresh(topics)
+                .then(() -> exported(poll, request.group(), request.autoAck() ? topics : List.of()));
     }
 
-    Step<Topics> settle(GroupEndpoints.Settlement all) {
+    Step<Topics, Answer> settle(GroupEndpoints.Settlement all) {
         return exported(
                 all.plan(logs.spread()),
                 all.group(),
@@ -46,12 +47,12 @@ record RemoteGroups(Remote remote, Logs logs) {
                         .toList());
     }
 
-    Step<Topics> seek(SetOffsets all) {
+    Step<Topics, Answer> seek(SetOffsets all) {
         List<String> topics =
                 all.offsets().stream().map(SetOffsets.Offset::topic).distinct().toList();
-        Step<Topics> seek = remote.call(
+        Step<Topics, Answer> seek = remote.call(
                 kafka -> exported(GroupPlans.commit(resolved(kafka, all), logs.spread()), all.group(), topics));
-        return new RemoteTopics(remote, logs).refresh(topics, () -> seek);
+        return new RemoteTopics(remote, logs).refresh(topics).then(() -> seek);
     }
 
     private static SetOffsets resolved(Session kafka, SetOffsets all) {
@@ -65,20 +66,11 @@ record RemoteGroups(Remote remote, Logs logs) {
         return SetOffsets.byOutsider(all.group(), offsets);
     }
 
-    Step<Topics> show(Group.Id id) {
-        return gather(new ShowGroup(id), 0);
+    Step<Topics, Answer> show(Group.Id id) {
+        return new ShowGroup(id).read(logs.count()).then(state -> remote.call(kafka -> withEnds(kafka, state)));
     }
 
-    private Step<Topics> gather(ShowGroup show, int log) {
-        if (log < logs.count()) {
-            return new Plan.Ask<>(Map.of(log, show.question(log)), Plan.ifAccepted(() -> gather(show, log + 1)));
-        }
-        return show.answer()
-                .map(Plan.ifAccepted(() -> remote.call(kafka -> withEnds(kafka, show.state()))))
-                .orElseGet(() -> gather(show, 0));
-    }
-
-    private static Step<Topics> withEnds(Session kafka, GroupState state) {
+    private static Step<Topics, Answer> withEnds(Session kafka, GroupState state) {
         var ends = Remote.ends(
                 kafka, state.partitions().stream().map(GroupState.Share::lane).toList());
         List<GroupState.Share> shares = new ArrayList<>();
@@ -91,24 +83,22 @@ record RemoteGroups(Remote remote, Logs logs) {
     }
 
     /** Runs a plan, then copies the group's offsets in some topics to Kafka. */
-    private Step<Topics> exported(Plan<Topics> plan, Group.Id group, List<String> topics) {
-        return Plan.after(plan.begin(logs.count()), answer -> {
-            Step<Topics> done = new Plan.Done<>(answer);
-            // The plan has taken effect, so a failed copy must not change its answer.
-            return answer instanceof Answer.Accepted && !topics.isEmpty()
-                    ? Plan.after(export(group, Set.copyOf(topics)), copied -> done)
-                    : done;
-        });
+    private Step<Topics, Answer> exported(Plan<Topics> plan, Group.Id group, List<String> topics) {
+        // The plan has taken effect, so a failed copy must not change its answer.
+        return plan.begin(logs.count())
+                .then(answer -> topics.isEmpty()
+                        ? Plan.done(answer)
+                        : export(group, Set.copyOf(topics)).transform(copied -> Plan.done(answer)));
     }
 
-    private Step<Topics> export(Group.Id group, Set<String> topics) {
-        return logs.readAll(new GroupPlans.AllCommitted(group), found -> {
+    private Step<Topics, Answer> export(Group.Id group, Set<String> topics) {
+        return logs.readAll(new GroupPlans.AllCommitted(group)).then(found -> {
             Map<NamedPartition, Long> offsets = new HashMap<>();
             found.stream()
                     .flatMap(List::stream)
                     .filter(one -> topics.contains(one.lane().topic()))
                     .forEach(one -> offsets.put(one.lane(), one.offset()));
-            Step<Topics> done = new Plan.Done<>(Logs.DONE);
+            Step<Topics, Answer> done = Plan.done(Logs.DONE);
             return offsets.isEmpty()
                     ? done
                     : remote.call(kafka -> {

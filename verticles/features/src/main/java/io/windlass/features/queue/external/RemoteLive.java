@@ -49,8 +49,8 @@ final class RemoteLive implements Follower<Topics> {
     @Override
     public Plan<Topics> next() {
         return logs -> news.isEmpty()
-                ? new Plan.Call<>(resume -> ask(answer -> resume.accept(() -> new Plan.Done<>(answer))))
-                : new Plan.Done<>(Logs.DONE);
+                ? Plan.call(resume -> ask(answer -> resume.accept(Plan.done(answer))))
+                : Plan.done(Logs.DONE);
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.windlass.features.queue.state.BatchLocation;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.QueueRejection;
-import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.Sent;
 import io.windlass.kernel.answer.Answer;
@@ -35,12 +34,12 @@ import java.util.Optional;
 
 /** Sends messages to a Kafka cluster and reads them there. */
 record RemoteMessages(Remote remote, Logs logs) {
-    Step<Topics> send(SendRequest request, long nowNanos) {
+    Step<Topics, Answer> send(SendRequest request, long nowNanos) {
         for (int i = 0; i < request.messages().size(); i++) {
             NewMessage message = request.messages().get(i);
             if (message.isAlone()) {
                 String name = message.messageId().isPresent() ? "message_id" : "deliver_at";
-                return new Plan.Done<>(new Malformed(
+                return Plan.done(new Malformed(
                         FieldType.INVALID_FIELD,
                         "messages/" + i + "/" + name,
                         "Kafka has no " + name + ": it needs queue.backend=embedded"));
@@ -48,8 +47,8 @@ record RemoteMessages(Remote remote, Logs logs) {
         }
         Read<List<KeyedValue>> read = request.contents(nowNanos);
         return read instanceof Read.Good<List<KeyedValue>> good
-                ? remote.call(kafka -> new Plan.Done<>(send(kafka, request, good.value(), nowNanos)))
-                : new Plan.Done<>(((Read.Bad<?>) read).why());
+                ? remote.call(kafka -> Plan.done(send(kafka, request, good.value(), nowNanos)))
+                : Plan.done(((Read.Bad<?>) read).why());
     }
 
     private static Answer send(Session kafka, SendRequest request, List<KeyedValue> contents, long nowNanos) {
@@ -72,15 +71,15 @@ record RemoteMessages(Remote remote, Logs logs) {
         return Answer.done(out -> out.list("results", results));
     }
 
-    Step<Topics> read(ReadRequest request) {
+    Step<Topics, Answer> read(ReadRequest request) {
         return remote.call(kafka -> seek(kafka, request));
     }
 
-    private Step<Topics> seek(Session kafka, ReadRequest request) {
+    private Step<Topics, Answer> seek(Session kafka, ReadRequest request) {
         NamedPartition lane = lane(request);
         Optional<Answer> missing = Remote.missing(kafka.partitions(lane.topic()), lane.partition());
         if (missing.isPresent()) {
-            return new Plan.Done<>(missing.get());
+            return Plan.done(missing.get());
         }
         long start = offset(kafka, lane, Broker.EARLIEST);
         long end = offset(kafka, lane, Broker.LATEST);
@@ -89,20 +88,18 @@ record RemoteMessages(Remote remote, Logs logs) {
                 .map(found -> found < 0 ? end : Math.min(end, found))
                 .orElseGet(() -> OffsetType.resolve(request.offset().orElse("earliest"), start, end));
         if (from < start) {
-            return new Plan.Done<>(ReadPartition.expired(start));
+            return Plan.done(ReadPartition.expired(start));
         }
-        return from > end
-                ? new Plan.Done<>(ReadPartition.ahead(end))
-                : page(kafka, request, from, end, request.waitNanos());
+        return from > end ? Plan.done(ReadPartition.ahead(end)) : page(kafka, request, from, end, request.waitNanos());
     }
 
-    private Step<Topics> page(Session kafka, ReadRequest request, long from, long end, long waitNanos) {
+    private Step<Topics, Answer> page(Session kafka, ReadRequest request, long from, long end, long waitNanos) {
         NamedPartition lane = lane(request);
         if (from >= end && waitNanos > 0) {
             long left = waitNanos - Remote.PAUSE_NANOS;
-            Step<Topics> again =
+            Step<Topics, Answer> again =
                     remote.call(later -> page(later, request, from, offset(later, lane, Broker.LATEST), left));
-            return remote.pause(() -> again);
+            return remote.pause().then(() -> again);
         }
         RemoteBroker.Fetched found = kafka.read(lane, from, Math.max(from, end), request.limit());
         List<ReadMessage> messages = found.messages().entrySet().stream()
@@ -112,12 +109,9 @@ record RemoteMessages(Remote remote, Logs logs) {
         return Remote.done(new Messages(messages, found.next(), end));
     }
 
-    Step<Topics> deadLetters(ReadLetters.Wanted wanted) {
-        return logs.lookUp(
-                List.of(wanted.topic()),
-                Topic.Id::topic,
-                topic -> new FindLetters(wanted),
-                found -> remote.call(kafka -> deadLetters(kafka, wanted, found.get(0))));
+    Step<Topics, Answer> deadLetters(ReadLetters.Wanted wanted) {
+        return Plan.read(wanted.topic().route(), new FindLetters(wanted))
+                .then(letters -> remote.call(kafka -> deadLetters(kafka, wanted, letters)));
     }
 
     private record FindLetters(ReadLetters.Wanted wanted) implements RowLookup<Topics, List<DeadLetter>> {
@@ -127,10 +121,11 @@ record RemoteMessages(Remote remote, Logs logs) {
         }
     }
 
-    private static Step<Topics> deadLetters(Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
+    private static Step<Topics, Answer> deadLetters(
+            Session kafka, ReadLetters.Wanted wanted, List<DeadLetter> letters) {
         String topic = wanted.topic().topic();
         if (kafka.partitions(topic) == 0) {
-            return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);
+            return Plan.refuse(QueueRejection.TOPIC_NOT_FOUND);
         }
         List<ReadLetters.Told> page = new ArrayList<>();
         int bytes = 0;

@@ -10,6 +10,7 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Progress;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
@@ -23,8 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Reads the messages of a poll from a Kafka cluster; the group's progress is in the logs. */
 record RemoteSource(Remote remote, Logs logs) implements PollSource {
@@ -36,54 +35,40 @@ record RemoteSource(Remote remote, Logs logs) implements PollSource {
     private record Cursor(NamedPartition lane, Progress progress, boolean isNew) {}
 
     @Override
-    public Step<Topics> readKeys(
-            Assignment assignment,
-            int log,
-            int wanted,
-            Consumer<List<NoteKeys.Window>> receiver,
-            Function<Answer, Step<Topics>> then) {
-        return then.apply(Remote.unsupported("share", "the order of keys"));
+    public Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted) {
+        return Plan.refuse(Remote.unsupported("share", "the order of keys"));
     }
 
     @Override
-    public Step<Topics> collect(Assignment assignment, int log, Handout handout, Function<Answer, Step<Topics>> then) {
-        return cursors(
-                assignment,
-                assignment.lanes().get(log),
-                cursors -> remote.call(
-                        kafka -> {
-                            offer(kafka, assignment, cursors, handout);
-                            return then.apply(Logs.DONE);
-                        },
-                        then));
+    public Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout) {
+        return cursors(assignment, assignment.lanes().get(log))
+                .then(cursors -> remote.call(kafka -> {
+                    offer(kafka, assignment, cursors, handout);
+                    return Plan.done(Plan.OK);
+                }));
     }
 
     @Override
-    public Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Step<Topics>> then) {
+    public Step<Topics, Boolean> await(Assignment assignment, long waitNanos) {
         List<NamedPartition> lanes =
                 assignment.lanes().values().stream().flatMap(List::stream).toList();
-        return cursors(assignment, lanes, cursors -> await(cursors, assignment.nowNanos(), waitNanos, then));
+        return cursors(assignment, lanes).then(cursors -> await(cursors, assignment.nowNanos(), waitNanos));
     }
 
-    private Step<Topics> await(
-            List<Cursor> cursors, long nowNanos, long waitNanos, Function<Boolean, Step<Topics>> then) {
+    private Step<Topics, Boolean> await(List<Cursor> cursors, long nowNanos, long waitNanos) {
         if (waitNanos <= 0) {
-            return then.apply(true);
+            return Plan.done(true);
         }
-        Step<Topics> look =
+        Step<Topics, Boolean> look =
                 remote.call(kafka -> reaches(kafka, cursors, nowNanos).isEmpty()
-                        ? await(cursors, nowNanos, waitNanos - Remote.PAUSE_NANOS, then)
-                        : then.apply(false));
-        return remote.pause(() -> look);
+                        ? await(cursors, nowNanos, waitNanos - Remote.PAUSE_NANOS)
+                        : Plan.done(false));
+        return remote.pause().then(() -> look);
     }
 
-    private Step<Topics> cursors(
-            Assignment assignment, List<NamedPartition> lanes, Function<List<Cursor>, Step<Topics>> then) {
-        return logs.lookUp(
-                lanes,
-                NamedPartition::topic,
-                name -> new FindCursor(assignment.group(), name),
-                found -> then.apply(found.stream().flatMap(Optional::stream).toList()));
+    private Step<Topics, List<Cursor>> cursors(Assignment assignment, List<NamedPartition> lanes) {
+        return logs.lookUp(lanes, NamedPartition::topic, name -> new FindCursor(assignment.group(), name))
+                .map(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
     private record FindCursor(Group group, NamedPartition name) implements RowLookup<Topics, Optional<Cursor>> {

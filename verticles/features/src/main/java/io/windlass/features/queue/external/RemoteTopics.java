@@ -17,30 +17,30 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.Broker.NamedPartition;
 import io.windlass.kernel.spi.queue.Broker.TopicTerms;
 import io.windlass.kernel.spi.queue.RemoteBroker.Session;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The topics of a Kafka cluster. Each one in use has a mirror in the logs: a topic without
  * messages, which holds {@code max_deliveries} and to which the progress of groups refers.
  */
 record RemoteTopics(Remote remote, Logs logs) {
-    Step<Topics> put(TopicChange change) {
+    Step<Topics, Answer> put(TopicChange change) {
         Optional<Answer> fault = change.fault();
         if (fault.isPresent()) {
-            return new Plan.Done<>(fault.get());
+            return Plan.done(fault.get());
         }
         return remote.call(kafka -> {
             Optional<ConfiguredTopic> before = kafka
@@ -48,13 +48,13 @@ record RemoteTopics(Remote remote, Logs logs) {
                     .stream()
                     .findFirst()
                     .map(terms -> topic(change.id(), terms, Topic.Terms.USUAL_DELIVERIES));
-            return change.over(before, Plan.Done::new, after -> put(kafka, change, after, before.isEmpty()));
+            return change.over(before, Plan::done, after -> put(kafka, change, after, before.isEmpty()));
         });
     }
 
-    private Step<Topics> put(Session kafka, TopicChange change, ConfiguredTopic after, boolean isNew) {
+    private Step<Topics, Answer> put(Session kafka, TopicChange change, ConfiguredTopic after, boolean isNew) {
         if (after.config().isPresent()) {
-            return new Plan.Done<>(new Malformed(
+            return Plan.done(new Malformed(
                     FieldType.INVALID_FIELD, "config", "with queue.backend=kafka, set config with Kafka's own tools"));
         }
         String name = change.id().topic();
@@ -66,16 +66,16 @@ record RemoteTopics(Remote remote, Logs logs) {
                 wanted.retention().retentionBytes());
         kafka.put(terms);
         Function<Document, Answer> success = isNew ? Answer::created : Answer::done;
-        Step<Topics> mirror = mirror(
-                terms, change.maxDeliveries(), () -> shown(List.of(terms), found -> success.apply(found.get(0))));
-        return isNew ? forget(name, mirror) : mirror;
+        Step<Topics, Answer> mirror = mirror(terms, change.maxDeliveries())
+                .then(() -> shown(List.of(terms), found -> success.apply(found.get(0))));
+        return isNew ? forget(name).then(() -> mirror) : mirror;
     }
 
-    Step<Topics> show(Topic.Id id) {
+    Step<Topics, Answer> show(Topic.Id id) {
         return remote.call(kafka -> shown(kafka.describe(List.of(id.topic())), RemoteTopics::first));
     }
 
-    Step<Topics> list(ListTopics wanted) {
+    Step<Topics, Answer> list(ListTopics wanted) {
         return remote.call(kafka -> {
             List<String> names = kafka.names().stream()
                     .filter(wanted::isAfterCursor)
@@ -86,24 +86,18 @@ record RemoteTopics(Remote remote, Logs logs) {
         });
     }
 
-    Step<Topics> remove(Topic.Id id) {
-        return Plan.after(show(id), shown -> {
-            Step<Topics> done = new Plan.Done<>(shown);
-            if (!(shown instanceof Answer.Accepted)) {
-                return done;
-            }
-            return remote.call(kafka -> {
-                kafka.delete(id.topic());
-                return forget(id.topic(), done);
-            });
-        });
+    Step<Topics, Answer> remove(Topic.Id id) {
+        return show(id).then(shown -> remote.call(kafka -> {
+            kafka.delete(id.topic());
+            return forget(id.topic()).map(forgotten -> shown);
+        }));
     }
 
-    Step<Topics> partitions(Topic.Id id) {
+    Step<Topics, Answer> partitions(Topic.Id id) {
         return remote.call(kafka -> {
             List<NamedPartition> lanes = Remote.lanes(id.topic(), kafka.partitions(id.topic()));
             if (lanes.isEmpty()) {
-                return Remote.refused(QueueRejection.TOPIC_NOT_FOUND);
+                return Plan.refuse(QueueRejection.TOPIC_NOT_FOUND);
             }
             Map<NamedPartition, Long> starts = kafka.offsets(lanes, Broker.EARLIEST);
             Map<NamedPartition, Long> ends = kafka.offsets(lanes, Broker.LATEST);
@@ -118,52 +112,40 @@ record RemoteTopics(Remote remote, Logs logs) {
     }
 
     /** Brings the mirrors of topics up to date: other programs may have changed them in Kafka. */
-    Step<Topics> refresh(List<String> names, Supplier<Step<Topics>> then) {
-        return remote.call(kafka -> refresh(names.iterator(), kafka.describe(names), then));
+    Step<Topics, List<Answer>> refresh(List<String> names) {
+        return remote.call(kafka -> Plan.each(kafka.describe(names), this::refresh));
     }
 
-    private Step<Topics> refresh(Iterator<String> names, List<TopicTerms> found, Supplier<Step<Topics>> then) {
-        if (!names.hasNext()) {
-            return then.get();
-        }
-        String name = names.next();
-        Optional<TopicTerms> terms =
-                found.stream().filter(one -> one.name().equals(name)).findFirst();
-        if (terms.isEmpty()) {
-            return refresh(names, found, then);
-        }
-        if (terms.get().partitions() > Topic.PARTITIONS_MAX) {
-            return new Plan.Done<>(new Malformed(
+    private Step<Topics, Answer> refresh(TopicTerms terms) {
+        if (terms.partitions() > Topic.PARTITIONS_MAX) {
+            return Plan.done(new Malformed(
                     FieldType.INVALID_FIELD,
                     "topics",
-                    "groups read topics of up to 1,000 partitions; " + name + " has more"));
+                    "groups read topics of up to 1,000 partitions; " + terms.name() + " has more"));
         }
-        return mirror(terms.get(), Optional.empty(), () -> refresh(names, found, then));
+        return mirror(terms, Optional.empty());
     }
 
     /** Logs nothing if the mirror is current. */
-    private Step<Topics> mirror(TopicTerms terms, Optional<Integer> deliveries, Supplier<Step<Topics>> then) {
+    private Step<Topics, Answer> mirror(TopicTerms terms, Optional<Integer> deliveries) {
         PutTopic put = new PutTopic(id(terms.name()), Optional.of(terms.partitions()), retention(terms), deliveries);
         // A refusal means fewer partitions than before: a broker that is behind tells that.
-        return new Plan.Submit<>(
-                logs.of(terms.name()),
-                put,
-                answer -> answer instanceof Unavailable ? new Plan.Done<>(answer) : then.get());
+        return offer(terms.name(), put);
     }
 
-    private Step<Topics> forget(String name, Step<Topics> then) {
-        return new Plan.Submit<>(
-                logs.of(name),
-                new RemoveTopic(id(name)),
-                answer -> answer instanceof Unavailable ? new Plan.Done<>(answer) : then);
+    private Step<Topics, Answer> forget(String name) {
+        return offer(name, new RemoveTopic(id(name)));
     }
 
-    private Step<Topics> shown(List<TopicTerms> found, Function<List<ConfiguredTopic>, Answer> answer) {
-        return logs.lookUp(
-                found,
-                TopicTerms::name,
-                terms -> new Describe(id(terms.name()), terms),
-                topics -> new Plan.Done<>(answer.apply(topics)));
+    /** Submits a command that the topic's home may reject. */
+    private Step<Topics, Answer> offer(String name, Command<Topics> command) {
+        return Plan.submit(Route.at(logs.of(name)), command)
+                .recover(why -> Plan.done(why instanceof Unavailable ? why : Plan.OK));
+    }
+
+    private Step<Topics, Answer> shown(List<TopicTerms> found, Function<List<ConfiguredTopic>, Answer> answer) {
+        return logs.lookUp(found, TopicTerms::name, terms -> new Describe(id(terms.name()), terms))
+                .map(topics -> answer.apply(topics));
     }
 
     private record Describe(Topic.Id id, TopicTerms terms) implements RowLookup<Topics, ConfiguredTopic> {

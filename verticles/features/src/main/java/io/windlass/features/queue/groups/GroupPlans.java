@@ -12,6 +12,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -69,11 +70,11 @@ public final class GroupPlans {
                                     .toList(),
                             BoundReceipt::lane)
                     .forEach((log, part) -> commands.put(log, command.apply(part)));
-            return Logs.submit(commands, answers -> {
+            return Logs.submit(commands).then(answers -> {
                 long counted = answers.stream()
                         .mapToLong(one -> AnswerNumbers.of(one, "counted"))
                         .sum();
-                return new Plan.Done<>(Acknowledged.answer(counted, receipts.size()));
+                return Plan.done(Acknowledged.answer(counted, receipts.size()));
             });
         };
     }
@@ -83,7 +84,7 @@ public final class GroupPlans {
             SetOffsets all, SpreadTopics spread, Consumer<List<ReaderGroups.Refusal>> refusals) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
-            return check(logs, all.offsets(), checked -> {
+            return check(logs, all.offsets()).then(checked -> {
                 refusals.accept(refusals(checked));
                 return commit(
                         logs,
@@ -94,22 +95,22 @@ public final class GroupPlans {
     }
 
     /** Deletes the offsets of partitions that exist, and tells the others. */
-    public static Plan.Step<Topics> forget(
+    public static Step<Topics, Answer> forget(
             Logs logs,
             Group.Id group,
             List<Broker.NamedPartition> lanes,
             Consumer<List<ReaderGroups.Refusal>> refusals) {
         return check(
-                logs,
-                lanes.stream()
-                        .map(lane -> new SetOffsets.Offset(lane.topic(), lane.partition(), 0, ""))
-                        .toList(),
-                checked -> {
+                        logs,
+                        lanes.stream()
+                                .map(lane -> new SetOffsets.Offset(lane.topic(), lane.partition(), 0, ""))
+                                .toList())
+                .then(checked -> {
                     refusals.accept(refusals(checked));
                     Map<Integer, QueueCommand> commands = new TreeMap<>();
                     logs.split(lanes, lane -> lane)
                             .forEach((log, part) -> commands.put(log, new ForgetOffsets(group, part)));
-                    return Logs.submit(commands, answers -> new Plan.Done<>(Logs.DONE));
+                    return Logs.submit(commands).map(answers -> Logs.DONE);
                 });
     }
 
@@ -120,25 +121,24 @@ public final class GroupPlans {
                 .toList();
     }
 
-    private static Plan.Step<Topics> check(
-            Logs logs, List<SetOffsets.Offset> offsets, Function<List<Checked>, Plan.Step<Topics>> then) {
-        return logs.lookUpLanes(offsets, SetOffsets.Offset::lane, offset -> new Check(logs.tenant(), offset), then);
+    private static Step<Topics, List<Checked>> check(Logs logs, List<SetOffsets.Offset> offsets) {
+        return logs.lookUpLanes(offsets, SetOffsets.Offset::lane, offset -> new Check(logs.tenant(), offset));
     }
 
     /** Checks all offsets, so that a wrong one changes nothing, and then sets them. */
     public static Plan<Topics> commit(SetOffsets all, SpreadTopics spread) {
         return count -> {
             Logs logs = new Logs(all.group().tenant(), count, spread);
-            return check(logs, all.offsets(), checked -> commit(logs, all, checked));
+            return check(logs, all.offsets()).then(checked -> commit(logs, all, checked));
         };
     }
 
     /** The coordinator comes first: it checks the member and its generation. */
-    private static Plan.Step<Topics> commit(Logs logs, SetOffsets all, List<Checked> checked) {
+    private static Step<Topics, Answer> commit(Logs logs, SetOffsets all, List<Checked> checked) {
         Optional<QueueRejection> refusal =
                 checked.stream().flatMap(one -> one.refusal.stream()).findFirst();
         if (refusal.isPresent()) {
-            return new Plan.Done<>(Answer.rejected(refusal.get()));
+            return Plan.done(Answer.rejected(refusal.get()));
         }
         List<SetOffsets.Offset> offsets = checked.stream().map(Checked::offset).toList();
         Map<Integer, List<SetOffsets.Offset>> parts = logs.split(offsets, SetOffsets.Offset::lane);
@@ -149,7 +149,7 @@ public final class GroupPlans {
         commands.put(coordinator, new SetOffsets(group, all.member(), all.generation(), local));
         parts.forEach((log, part) -> commands.putIfAbsent(log, new SetOffsets(group, "", SetOffsets.ACCEPTED, part)));
         List<Document> told = offsets.stream().map(GroupPlans::document).toList();
-        return Logs.submit(commands, answers -> new Plan.Done<>(Answer.done(out -> out.list("offsets", told))));
+        return Logs.submit(commands).map(answers -> Answer.done(out -> out.list("offsets", told)));
     }
 
     private static Document document(SetOffsets.Offset offset) {
@@ -167,19 +167,19 @@ public final class GroupPlans {
     public static Plan<Topics> remove(Group.Id group) {
         return count -> {
             Logs logs = new Logs(group.tenant(), count);
-            return logs.readAll(new FindRemoval(group), removals -> remove(logs.of(group.group()), removals));
+            return logs.readAll(new FindRemoval(group)).then(removals -> remove(logs.of(group.group()), removals));
         };
     }
 
-    private static Plan.Step<Topics> remove(int coordinator, List<Optional<RemoveGroup>> removals) {
+    private static Step<Topics, Answer> remove(int coordinator, List<Optional<RemoveGroup>> removals) {
         Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
         for (int i = 0; i < removals.size(); i++) {
             int log = (coordinator + i) % removals.size();
             removals.get(log).ifPresent(removal -> commands.put(log, removal));
         }
         return commands.isEmpty()
-                ? new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_NOT_FOUND))
-                : Logs.submit(commands, answers -> new Plan.Done<>(answers.get(0)));
+                ? Plan.refuse(QueueRejection.GROUP_NOT_FOUND)
+                : Logs.submit(commands).map(answers -> answers.get(0));
     }
 
     private record FindRemoval(Group.Id id) implements RowLookup<Topics, Optional<RemoveGroup>> {

@@ -21,7 +21,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.NameHolder;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
 import io.windlass.kernel.record.Property;
@@ -90,11 +92,11 @@ public final class GroupEndpoints {
 
             @Property(value = "The member id.", example = "m1")
             String member) {
-        public Plan.Step<Topics> run(int logs) {
-            return new Plan.Submit<>(
-                    new Logs(group.tenant(), logs).of(group.group()),
-                    new Leave(group, List.of(member), false),
-                    Plan.ifAccepted(() -> new Plan.Done<>(Answer.done(out -> out.text("member", member)))));
+        public Step<Topics, Answer> run(int logs) {
+            return Plan.submit(
+                            Route.at(new Logs(group.tenant(), logs).of(group.group())),
+                            new Leave(group, List.of(member), false))
+                    .map(success -> Answer.done(out -> out.text("member", member)));
         }
     }
 
@@ -193,11 +195,12 @@ public final class GroupEndpoints {
                                 OffsetsSet.RESULT,
                                 (read, request) -> GroupPlans.commit(read.command(), spread(request)))
                         .withBody(OFFSETS_BYTES_MAX),
-                Endpoints.gathers(
-                        RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag"),
-                        Group.Id.class,
-                        GroupState.class,
-                        (id, spread) -> new ShowGroup(id)),
+                RecordEndpoint.get(811, GROUP, READ, "Describes a consumer group with its offsets and lag")
+                        .reads(
+                                Group.Id.class,
+                                GroupState.class,
+                                (id, request) ->
+                                        logs -> new ShowGroup(id).read(logs).map(Answer::done)),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 816, GROUP, OPERATE, "Deletes a consumer group without members, with its offsets"),

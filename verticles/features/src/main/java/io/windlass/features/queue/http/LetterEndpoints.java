@@ -4,6 +4,7 @@ import io.windlass.features.queue.groups.Redrive;
 import io.windlass.features.queue.groups.Redriven;
 import io.windlass.features.queue.state.DeadLetter;
 import io.windlass.features.queue.state.QueueRejection;
+import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
@@ -11,14 +12,12 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordEndpoint;
-import io.windlass.kernel.record.RecordRequest;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
@@ -46,71 +45,51 @@ public final class LetterEndpoints {
             String reason,
 
             @Property(value = "Only the dead letters of this consumer group.", example = "shipping")
-            Optional<String> group) {}
+            Optional<String> group) {
+        public Step<Topics, Answer> run(int logs) {
+            return run(0, logs, 0);
+        }
+
+        /** Redrives in the log that comes {@code shift} places after the topic's home, and in the later ones. */
+        private Step<Topics, Answer> run(int shift, int logs, long done) {
+            if (shift == logs || done >= REDRIVEN_MAX) {
+                return Plan.done(Answer.done(out -> out.number("redriven", done)));
+            }
+            Route route = topic.route().shifted(shift);
+            return Plan.read(route, new FindLetters(this))
+                    .then(found -> {
+                        List<DeadLetter.Id> ids =
+                                found.ids.stream().limit(REDRIVEN_MAX - done).toList();
+                        return Plan.submit(route, new Redrive(topic, reason, ids))
+                                .map(answer -> done + AnswerNumbers.of(answer, "redriven"))
+                                .then(sum -> run(found.isSpread ? shift + 1 : logs, logs, sum));
+                    })
+                    .recover(refusal -> Plan.refuse(done == 0 ? refusal : Unavailable.UNDER_WAY));
+        }
+    }
 
     public static List<Endpoint<Topics>> all(Unpacker unpacker) {
         return List.of(list(unpacker), redrive());
     }
 
     private static Endpoint<Topics> list(Unpacker unpacker) {
-        return Endpoints.gathers(
-                RecordEndpoint.get(812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic"),
-                ReadLetters.Wanted.class,
-                ReadLetters.Page.class,
-                (wanted, spread) -> new ReadLetters(wanted, unpacker, spread));
+        return RecordEndpoint.get(812, PATH, Endpoint.Scope.READ, "Lists the dead letters of a topic")
+                .reads(
+                        ReadLetters.Wanted.class,
+                        ReadLetters.Page.class,
+                        (wanted, request) -> new ReadLetters(wanted, unpacker, SpreadTopics.of(request::shared)));
     }
 
     private static Endpoint<Topics> redrive() {
-        String path = PATH + "/redrive";
-        RecordRequest<RedriveRequest> form = RecordRequest.of(RedriveRequest.class, Endpoint.Method.POST, path);
-        return new Endpoint<>(
-                813,
-                Endpoint.Method.POST,
-                path,
-                Endpoint.Scope.OPERATE,
-                "Redrives up to 1,000 dead letters to their consumer groups",
-                form.fields(),
-                Optional.empty(),
-                new Verb.Prepare<>(Redriven.RESULT, request -> Read.good(redrive(form.read(request)))));
-    }
-
-    public static Verb.Preparation<Topics> redrive(RedriveRequest read) {
-        List<Letters> found = new ArrayList<>();
-        return new Verb.Preparation<>(
-                new Verb.Inquiry<>(read.topic.route(), new FindLetters(read).into(found::add)), () -> {
-                    Plan<Topics> everywhere = logs -> redrive(read, 0, logs, 0);
-                    return new Verb.Intent<>(
-                            read.topic.route(),
-                            new Redrive(read.topic, read.reason, found.get(0).ids),
-                            Optional.empty(),
-                            found.get(0).isSpread ? Optional.of(first -> everywhere) : Optional.empty());
-                });
-    }
-
-    /**
-     * Redrives in the log that comes {@code shift} places after the topic's home, and in the later
-     * ones.
-     */
-    private static Plan.Step<Topics> redrive(RedriveRequest read, int shift, int logs, long done) {
-        if (shift == logs || done >= REDRIVEN_MAX) {
-            return new Plan.Done<>(Answer.done(out -> out.number("redriven", done)));
-        }
-        Route route = read.topic.route().shifted(shift);
-        List<DeadLetter.Id> ids = new ArrayList<>();
-        Plan<Topics> one = new Verb.Preparation<>(
-                new Verb.Inquiry<>(route, new FindLetters(read).into(found -> ids.addAll(found.ids))),
-                () -> new Verb.Intent<>(
-                        route,
-                        new Redrive(
-                                read.topic,
-                                read.reason,
-                                ids.stream().limit(REDRIVEN_MAX - done).toList())));
-        return Plan.after(one.begin(logs), answer -> {
-            if (answer instanceof Answer.Accepted) {
-                return redrive(read, shift + 1, logs, done + AnswerNumbers.of(answer, "redriven"));
-            }
-            return new Plan.Done<>(done == 0 ? answer : Unavailable.UNDER_WAY);
-        });
+        return Endpoints.runs(
+                RecordEndpoint.post(
+                        813,
+                        PATH + "/redrive",
+                        Endpoint.Scope.OPERATE,
+                        "Redrives up to 1,000 dead letters to their consumer groups"),
+                RedriveRequest.class,
+                Redriven.RESULT,
+                (read, request) -> read::run);
     }
 
     private record Letters(List<DeadLetter.Id> ids, boolean isSpread) {}

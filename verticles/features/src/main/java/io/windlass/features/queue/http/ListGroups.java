@@ -4,16 +4,16 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
 import io.windlass.kernel.rule.Moment;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -47,15 +47,14 @@ public record ListGroups(
             int memberCount) {}
 
     /** Asks each log for the groups that it coordinates. */
-    public Plan.Step<Topics> run(int logs) {
-        Map<Integer, Coordinated> lookups = new TreeMap<>();
-        IntStream.range(0, logs).forEach(log -> lookups.put(log, new Coordinated(this, log, logs)));
-        return Logs.ask(lookups, found -> {
-            List<Listed> all = first(found.values().stream().flatMap(List::stream));
-            Optional<String> next = all.size() > limit ? Optional.of(all.get(limit - 1).group) : Optional.empty();
-            return new Plan.Done<>(
-                    Answer.done(new Page(all.stream().limit(limit).toList(), next)));
-        });
+    public Step<Topics, Answer> run(int logs) {
+        return Plan.readEach(IntStream.range(0, logs), log -> new Coordinated(this, log, logs))
+                .then(found -> {
+                    List<Listed> all = first(found.stream().flatMap(List::stream));
+                    Optional<String> next = Pages.next(all, limit, Listed::group);
+                    return Plan.done(
+                            Answer.done(new Page(all.stream().limit(limit).toList(), next)));
+                });
     }
 
     /** The groups of the page, and one more if there is a next page. */

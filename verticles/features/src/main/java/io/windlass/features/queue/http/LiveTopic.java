@@ -4,9 +4,11 @@ import io.windlass.features.queue.state.Logs;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.FindTopic;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Follower;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
@@ -80,7 +82,9 @@ public final class LiveTopic implements Follower<Topics> {
 
     @Override
     public Plan<Topics> next() {
-        return logs -> places.isEmpty() ? begin(logs) : read();
+        return logs -> places.isEmpty()
+                ? FindTopic.required(wanted.topic).then(found -> begin(logs, found.isSpread()))
+                : read();
     }
 
     @Override
@@ -90,14 +94,7 @@ public final class LiveTopic implements Follower<Topics> {
         return all;
     }
 
-    private Plan.Step<Topics> begin(int logs) {
-        List<FindTopic.Found> found = new ArrayList<>();
-        return new Plan.Query<>(
-                FindTopic.required(wanted.topic, found::add),
-                Plan.ifAccepted(() -> begin(logs, found.get(0).isSpread())));
-    }
-
-    private Plan.Step<Topics> begin(int logs, boolean isSpread) {
+    private Step<Topics, Answer> begin(int logs, boolean isSpread) {
         Map<Integer, LiveRead.Start> starts = new TreeMap<>();
         IntStream shifts = wanted.partition.map(IntStream::of).orElseGet(() -> IntStream.range(0, logs));
         shifts.forEach(shift -> starts.put(
@@ -107,7 +104,7 @@ public final class LiveTopic implements Follower<Topics> {
                         .partition(logs)
                         .orElseThrow(),
                 new LiveRead.Start(wanted)));
-        return Logs.ask(starts, found -> {
+        return Plan.readEach(starts).then(found -> {
             places.putAll(found);
             Map<Integer, Long> offsets = new TreeMap<>();
             found.values().forEach(place -> offsets.putAll(place.offsets()));
@@ -120,15 +117,15 @@ public final class LiveTopic implements Follower<Topics> {
         });
     }
 
-    private Plan.Step<Topics> read() {
+    private Step<Topics, Answer> read() {
         Map<Integer, LiveRead> reads = new TreeMap<>();
         places.forEach((log, place) -> reads.put(log, new LiveRead(wanted, unpacker, place, news.isEmpty())));
-        return Logs.ask(reads, found -> {
+        return Plan.readEach(reads).then(found -> {
             found.forEach((log, part) -> {
                 places.put(log, part.reached());
                 part.messages().forEach(message -> news.add(new Come("message", message)));
             });
-            return new Plan.Done<>(Logs.DONE);
+            return Plan.done(Logs.DONE);
         });
     }
 }

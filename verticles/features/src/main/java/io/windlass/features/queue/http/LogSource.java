@@ -12,6 +12,8 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -26,25 +28,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Reads the messages of a poll from the logs. */
 record LogSource(Unpacker unpacker) implements PollSource {
     @Override
-    public Plan.Step<Topics> collect(
-            Assignment assignment, int log, Handout handout, Function<Answer, Plan.Step<Topics>> then) {
-        return new Plan.Ask<>(
-                Map.of(log, new Collect(unpacker, assignment, log, handout.left()).into(handout::receive)), then);
+    public Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout) {
+        return Plan.ask(Route.at(log), new Collect(unpacker, assignment, log, handout.left()).into(handout::receive));
     }
 
     @Override
-    public Plan.Step<Topics> readKeys(
-            Assignment assignment,
-            int log,
-            int wanted,
-            Consumer<List<NoteKeys.Window>> receiver,
-            Function<Answer, Plan.Step<Topics>> then) {
-        return new Plan.Ask<>(Map.of(log, new ReadKeys(unpacker, assignment, log, wanted).into(receiver)), then);
+    public Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted) {
+        return Plan.find(Route.at(log), new ReadKeys(unpacker, assignment, log, wanted))
+                .map(windows -> windows.orElse(List.of()));
     }
 
     private record Collect(Unpacker unpacker, Assignment assignment, int log, Handout.Left left)
@@ -140,10 +135,10 @@ record LogSource(Unpacker unpacker) implements PollSource {
     }
 
     @Override
-    public Plan.Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then) {
+    public Step<Topics, Boolean> await(Assignment assignment, long waitNanos) {
         Map<Integer, Wait> waits = new TreeMap<>();
         assignment.lanes().keySet().forEach(log -> waits.put(log, new Wait(assignment, log, waitNanos)));
-        return Logs.ask(waits, hasNews -> then.apply(hasNews.isEmpty()));
+        return Plan.readEach(waits).map(Map::isEmpty);
     }
 
     /** Waits in one log for a message, or for a rebalance of the group. */

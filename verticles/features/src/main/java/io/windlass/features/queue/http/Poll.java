@@ -16,10 +16,10 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -103,11 +102,11 @@ public final class Poll {
 
     public static Plan<Topics> plan(PollRequest request, PollSource source, SpreadTopics spread, Request client) {
         return count -> request.share() != Sharing.PARTITIONS && !client.writes(FORMAT)
-                ? new Plan.Done<>(FormatFeature.TOO_NEW)
+                ? Plan.done(FormatFeature.TOO_NEW)
                 : new Poll(request, source, new Logs(request.group().tenant(), count, spread), client).round();
     }
 
-    private Plan.Step<Topics> round() {
+    private Step<Topics, Answer> round() {
         if (++rounds > ROUNDS_MAX || client.isAbandoned()) {
             return done();
         }
@@ -115,50 +114,45 @@ public final class Poll {
         List<String> remote = request.sorted().stream()
                 .filter(topic -> logs.of(topic) != coordinator)
                 .toList();
-        return logs.lookUp(
-                remote,
-                topic -> topic,
-                topic -> new FindTopic(new Topic.Id(logs.tenant(), topic)),
-                this::askCoordinator);
+        return logs.lookUp(remote, topic -> topic, topic -> new FindTopic(new Topic.Id(logs.tenant(), topic)))
+                .then(this::askCoordinator);
     }
 
-    private Plan.Step<Topics> askCoordinator(List<Optional<FindTopic.Found>> remote) {
+    private Step<Topics, Answer> askCoordinator(List<Optional<FindTopic.Found>> remote) {
         Map<String, Integer> sizes = new TreeMap<>();
         remote.stream()
                 .flatMap(Optional::stream)
                 .map(FindTopic.Found::topic)
                 .forEach(topic -> sizes.put(topic.id().topic(), topic.terms().partitions()));
-        return logs.lookUp(
-                List.of(request.group()),
-                Group.Id::group,
-                id -> new FindStanding(id, request.member(), request.sorted()),
-                found -> attend(found.get(0), sizes));
+        return Plan.read(Route.at(coordinator), new FindStanding(request.group(), request.member(), request.sorted()))
+                .then(standing -> attend(standing, sizes));
     }
 
-    private Plan.Step<Topics> attend(Standing standing, Map<String, Integer> remote) {
+    private Step<Topics, Answer> attend(Standing standing, Map<String, Integer> remote) {
         Map<String, Integer> sizes = new TreeMap<>(remote);
         sizes.putAll(standing.sizes);
         for (String topic : request.sorted()) {
             if (!sizes.containsKey(topic)) {
-                return new Plan.Done<>(
-                        Answer.rejected(QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
+                return Plan.done(Answer.rejected(QueueRejection.TOPIC_NOT_FOUND, out -> out.text("topic", topic)));
             }
         }
         Join join = request.join(remote);
         if (hasJoined && standing.member.filter(one -> !request.isLike(one)).isPresent()) {
-            return new Plan.Done<>(Answer.rejected(QueueRejection.MEMBER_DOUBLED));
+            return Plan.refuse(QueueRejection.MEMBER_DOUBLED);
         }
         Optional<GroupMember> member =
                 standing.member.filter(one -> one.protocols().equals(join.protocols()));
         if (member.isEmpty() || !standing.isShared) {
             hasJoined = true;
-            return new Plan.Submit<>(coordinator, join, Plan.ifAccepted(this::round));
+            return Plan.submit(Route.at(coordinator), join).then(this::round);
         }
         // Once only: the clock of this node may be ahead of the coordinator's.
         if (!hasBeaten && member.get().isSeenLongAgo(nowNanos)) {
             hasBeaten = true;
             Beat beat = new Beat(request.group(), request.member(), -1);
-            return new Plan.Submit<>(coordinator, beat, answer -> unlessFailed(answer, this::round));
+            return Plan.submit(Route.at(coordinator), beat)
+                    .recover(Poll::unlessLate)
+                    .then(this::round);
         }
         boolean isStable = standing.group.state().phase() == Group.Phase.STABLE;
         own = isStable ? lanes(member.get(), sizes) : List.of();
@@ -181,48 +175,45 @@ public final class Poll {
         return all;
     }
 
-    private Plan.Step<Topics> collect(PollSource.Assignment assignment, Iterator<Integer> rest) {
+    private Step<Topics, Answer> collect(PollSource.Assignment assignment, Iterator<Integer> rest) {
         if (!rest.hasNext() || handout.room() == 0) {
             return endRound(assignment);
         }
         int log = rest.next();
-        Supplier<Plan.Step<Topics>> take = () -> take(log, () -> collect(assignment, rest));
-        Supplier<Plan.Step<Topics>> offer =
-                () -> source.collect(assignment, log, handout, answer -> unlessFailed(answer, take));
-        return request.share() == Sharing.KEYS ? noteKeys(assignment, log, offer) : offer.get();
+        return noteKeys(assignment, log)
+                .recover(Poll::unlessLate)
+                .then(() -> source.collect(assignment, log, handout))
+                .recover(Poll::unlessLate)
+                .then(() -> take(log))
+                .recover(Poll::unlessLate)
+                .then(taken -> client.isAbandoned() ? done() : collect(assignment, rest), this::failed);
     }
 
-    private Plan.Step<Topics> noteKeys(PollSource.Assignment assignment, int log, Supplier<Plan.Step<Topics>> then) {
-        List<NoteKeys.Window> windows = new ArrayList<>();
-        Supplier<Plan.Step<Topics>> note = () -> {
-            if (windows.isEmpty()) {
-                return then.get();
-            }
-            hasOffered = true;
-            return new Plan.Submit<>(
-                    log,
-                    new NoteKeys(request.group(), log == coordinator, windows),
-                    answer -> unlessFailed(answer, then));
-        };
-        return source.readKeys(assignment, log, handout.room(), windows::addAll, answer -> unlessFailed(answer, note));
-    }
-
-    private Plan.Step<Topics> take(int log, Supplier<Plan.Step<Topics>> then) {
-        Optional<Take> take = handout.take(log == coordinator ? request.member() : "");
-        if (client.isAbandoned()) {
-            return done();
+    private Step<Topics, Answer> noteKeys(PollSource.Assignment assignment, int log) {
+        if (request.share() != Sharing.KEYS) {
+            return Plan.done(Plan.OK);
         }
-        if (take.isEmpty()) {
-            return then.get();
-        }
-        hasOffered = true;
-        return new Plan.Submit<>(log, take.get(), answer -> {
-            handout.settle(answer instanceof Answer.Accepted);
-            return unlessFailed(answer, then);
+        return source.readKeys(assignment, log, handout.room()).then(windows -> {
+            hasOffered |= !windows.isEmpty();
+            return windows.isEmpty()
+                    ? Plan.done(Plan.OK)
+                    : Plan.submit(Route.at(log), new NoteKeys(request.group(), log == coordinator, windows));
         });
     }
 
-    private Plan.Step<Topics> endRound(PollSource.Assignment assignment) {
+    private Step<Topics, Answer> take(int log) {
+        Optional<Take> take = handout.take(log == coordinator ? request.member() : "");
+        if (take.isEmpty() || client.isAbandoned()) {
+            return Plan.done(Plan.OK);
+        }
+        hasOffered = true;
+        return Plan.submit(Route.at(log), take.get()).transform(answer -> {
+            handout.settle(answer instanceof Answer.Accepted);
+            return Plan.done(answer);
+        });
+    }
+
+    private Step<Topics, Answer> endRound(PollSource.Assignment assignment) {
         if (!handout.messages().isEmpty()) {
             return done();
         }
@@ -233,7 +224,7 @@ public final class Poll {
             return done();
         }
         long sliceNanos = Math.min(endNanos - nowNanos, SLICE_NANOS);
-        return source.await(assignment, sliceNanos, hasPassed -> {
+        return source.await(assignment, sliceNanos).then(hasPassed -> {
             if (hasPassed) {
                 nowNanos += sliceNanos;
             }
@@ -242,23 +233,20 @@ public final class Poll {
         });
     }
 
-    /**
-     * Continues after a success, and after a command that came too late. After a failure the member
-     * still gets the messages that it has taken.
-     */
-    private Plan.Step<Topics> unlessFailed(Answer answer, Supplier<Plan.Step<Topics>> next) {
-        boolean isLate =
-                answer instanceof Rejected rejected && rejected.rejection().retry() == Rejection.Retry.SAME_ID;
-        if (isLate || answer instanceof Answer.Accepted) {
-            return next.get();
-        }
-        return handout.messages().isEmpty() ? new Plan.Done<>(answer) : done();
+    /** A command that came too late is no failure. */
+    private static Step<Topics, Answer> unlessLate(Answer refusal) {
+        return Plan.done(refusal.isStale() ? Plan.OK : refusal);
     }
 
-    private Plan.Step<Topics> done() {
+    /** After a failure the member still gets the messages that it has taken. */
+    private Step<Topics, Answer> failed(Answer refusal) {
+        return handout.messages().isEmpty() ? Plan.refuse(refusal) : done();
+    }
+
+    private Step<Topics, Answer> done() {
         List<Polled.Owned> assignment = own.stream()
                 .map(lane -> new Polled.Owned(lane.topic(), lane.partition()))
                 .toList();
-        return new Plan.Done<>(Answer.done(new Polled(handout.messages(), assignment)));
+        return Plan.done(Answer.done(new Polled(handout.messages(), assignment)));
     }
 }

@@ -5,12 +5,10 @@ import io.windlass.features.queue.state.Group;
 import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** The store from which a {@link Poll} reads messages. */
 public interface PollSource {
@@ -22,23 +20,12 @@ public interface PollSource {
      */
     record Assignment(Group group, Map<Integer, List<Broker.NamedPartition>> lanes, Sharing sharing, long nowNanos) {}
 
-    /**
-     * Reads the keys of new messages in one log, if fewer than {@code wanted} messages are free
-     * there.
-     *
-     * @param receiver takes the windows, if there are any
-     */
-    Plan.Step<Topics> readKeys(
-            Assignment assignment,
-            int log,
-            int wanted,
-            Consumer<List<NoteKeys.Window>> receiver,
-            Function<Answer, Plan.Step<Topics>> then);
+    /** Reads the keys of new messages in one log, if fewer than {@code wanted} messages are free there. */
+    Step<Topics, List<NoteKeys.Window>> readKeys(Assignment assignment, int log, int wanted);
 
     /** Offers the next messages of the member's lanes in one log. */
-    Plan.Step<Topics> collect(
-            Assignment assignment, int log, Handout handout, Function<Answer, Plan.Step<Topics>> then);
+    Step<Topics, Answer> collect(Assignment assignment, int log, Handout handout);
 
-    /** Waits until it is worth polling again; {@code then} receives whether the wait timed out. */
-    Plan.Step<Topics> await(Assignment assignment, long waitNanos, Function<Boolean, Plan.Step<Topics>> then);
+    /** Waits until it is worth polling again; the result is whether the wait timed out. */
+    Step<Topics, Boolean> await(Assignment assignment, long waitNanos);
 }

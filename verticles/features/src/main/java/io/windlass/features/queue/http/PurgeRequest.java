@@ -10,11 +10,10 @@ import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -42,31 +41,21 @@ public record PurgeRequest(
 
     Plan<Topics> plan(SpreadTopics spread) {
         if (before.isPresent() && partition.isEmpty()) {
-            return count ->
-                    new Plan.Done<>(new Malformed(FieldType.INVALID_FIELD, "before", "before needs a partition"));
+            return count -> Plan.done(new Malformed(FieldType.INVALID_FIELD, "before", "before needs a partition"));
         }
-        return count -> {
-            List<FindTopic.Found> found = new ArrayList<>();
-            return new Plan.Query<>(FindTopic.required(topic, found::add), Plan.ifAccepted(() -> {
-                IntStream all = IntStream.range(0, found.get(0).topic().terms().partitions());
-                return purge(partition.map(IntStream::of).orElse(all).iterator(), new ArrayList<>(), spread);
-            }));
-        };
+        return count -> FindTopic.required(topic)
+                .map(found -> partition
+                        .map(IntStream::of)
+                        .orElse(IntStream.range(0, found.topic().terms().partitions())))
+                .then(numbers -> Plan.each(numbers.boxed().toList(), number -> purge(number, spread)))
+                .map(starts -> Answer.done(new Purged(starts)));
     }
 
-    private Plan.Step<Topics> purge(Iterator<Integer> rest, List<Start> done, SpreadTopics spread) {
-        if (!rest.hasNext()) {
-            return new Plan.Done<>(Answer.done(new Purged(done)));
-        }
-        int next = rest.next();
-        var delete =
-                new DeleteMessages(topic, next, before.orElse(DeleteMessages.ALL), before.isEmpty(), Optional.empty());
-        return Plan.after(delete.run(spread), answer -> {
-            if (!(answer instanceof Answer.Accepted)) {
-                return new Plan.Done<>(done.isEmpty() ? answer : Unavailable.UNDER_WAY);
-            }
-            done.add(new Start(next, AnswerNumbers.of(answer, "start_offset")));
-            return purge(rest, done, spread);
-        });
+    private Step<Topics, Start> purge(int number, SpreadTopics spread) {
+        boolean isFirst = number == partition.orElse(0);
+        return new DeleteMessages(topic, number, before.orElse(DeleteMessages.ALL), before.isEmpty(), Optional.empty())
+                .run(spread)
+                .map(answer -> new Start(number, AnswerNumbers.of(answer, "start_offset")))
+                .recover(refusal -> Plan.refuse(isFirst ? refusal : Unavailable.UNDER_WAY));
     }
 }

@@ -8,9 +8,9 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.MessageDecoder;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
@@ -19,15 +19,17 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.KeyedValue;
 import io.windlass.kernel.spi.queue.Unpacker;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Reads the dead letters of a topic with their messages, the oldest first; those of a spread topic
  * one log after the other. The high bits of its cursors are the index of the log.
  */
-public final class ReadLetters implements Verb.Gathering<Topics> {
+public final class ReadLetters implements Plan<Topics> {
     public static final int BYTES_WANTED = 1 << 20;
     private static final int NUMBER_BITS = 32;
 
@@ -37,7 +39,6 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
     private final boolean isSpread;
     private final long cursor;
     private final List<Told> messages = new ArrayList<>();
-    private Optional<String> next = Optional.empty();
 
     ReadLetters(Wanted wanted, Unpacker unpacker, SpreadTopics spread) {
         this.wanted = wanted;
@@ -114,31 +115,32 @@ public final class ReadLetters implements Verb.Gathering<Topics> {
             implements RecordDocument {}
 
     @Override
-    public boolean asks(int index, int logs) {
-        return next.isEmpty()
-                && spread.mayBeIn(wanted.topic, index, logs)
-                && (!isSpread || index >= cursor >>> NUMBER_BITS);
+    public Step<Topics, Answer> begin(int partitions) {
+        return read(
+                IntStream.range(0, partitions)
+                        .filter(log -> spread.mayBeIn(wanted.topic, log, partitions))
+                        .filter(log -> !isSpread || log >= cursor >>> NUMBER_BITS)
+                        .iterator(),
+                Optional.empty());
     }
 
-    @Override
-    public BoundLookup<Topics> question(int index) {
+    private Step<Topics, Answer> read(Iterator<Integer> logs, Optional<String> next) {
+        if (next.isPresent() || !logs.hasNext()) {
+            return Plan.done(Answer.done(new Page(messages, next)));
+        }
+        int index = logs.next();
         long base = isSpread ? (long) index << NUMBER_BITS : 0;
         boolean isFull = messages.stream().mapToLong(one -> one.message.size()).sum() >= BYTES_WANTED;
-        return new Look(
-                        wanted.topic,
-                        isSpread,
-                        unpacker,
-                        Math.max(0, cursor - base),
-                        isFull ? 0 : wanted.limit - messages.size())
-                .into(part -> {
-                    messages.addAll(part.messages);
-                    next = part.last.map(number -> Long.toString(base + number));
-                });
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        return Optional.of(Answer.done(new Page(List.copyOf(messages), next)));
+        Look look = new Look(
+                wanted.topic,
+                isSpread,
+                unpacker,
+                Math.max(0, cursor - base),
+                isFull ? 0 : wanted.limit - messages.size());
+        return Plan.read(Route.at(index), look).then(part -> {
+            messages.addAll(part.messages);
+            return read(logs, part.last.map(number -> Long.toString(base + number)));
+        });
     }
 
     /** The dead letters of one log; {@code last} is the number after which it has more. */

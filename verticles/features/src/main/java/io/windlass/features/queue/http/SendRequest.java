@@ -6,9 +6,10 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.FindTopic;
 import io.windlass.features.queue.topics.Send;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
@@ -33,11 +34,12 @@ public record SendRequest(
         List<NewMessage> messages) {
 
     /** Looks up the partition count, which is needed to place keys, and then sends. */
-    static Read<Verb.Preparation<Topics>> read(RecordRequest<SendRequest> form, Request request) {
+    static Read<Plan<Topics>> read(RecordRequest<SendRequest> form, Request request) {
         SendRequest read = form.read(request);
 
         return read.contents(request.timeNanos())
-                .then(contents -> Read.good(read.preparation(contents, request.timeNanos())));
+                .then(contents -> Read.good(logs -> FindTopic.required(read.topic)
+                        .then(found -> read.send(found, logs, contents, request.timeNanos()))));
     }
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
@@ -55,20 +57,12 @@ public record SendRequest(
         return Read.good(contents);
     }
 
-    private Verb.Preparation<Topics> preparation(List<KeyedValue> contents, long nowNanos) {
-        List<FindTopic.Found> found = new ArrayList<>();
-        return new Verb.Preparation<>(
-                FindTopic.required(topic, found::add), () -> intent(found.get(0), contents, nowNanos));
-    }
-
-    private Verb.Intent<Topics> intent(FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
+    private Step<Topics, Answer> send(FindTopic.Found found, int logs, List<KeyedValue> contents, long nowNanos) {
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
-            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
-            return new Verb.Intent<>(
-                    topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan));
+            return new SpreadSend(this, contents, count, nowNanos).begin(logs);
         }
-        return new Verb.Intent<>(
+        return Plan.submit(
                 topic.route(),
                 new Send(topic, parts(contents, i -> messages.get(i).partitionOf(contents.get(i), count, nowNanos))));
     }

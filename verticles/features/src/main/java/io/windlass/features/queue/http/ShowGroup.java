@@ -6,57 +6,49 @@ import io.windlass.features.queue.state.GroupMember;
 import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Asks all logs for a group: first for its members and lanes, then for its offsets there. */
-public final class ShowGroup implements Verb.Gathering<Topics> {
+public final class ShowGroup {
     private final Group.Id id;
     private final List<GroupState.Reader> members = new ArrayList<>();
     private final List<Group.Change> changes = new ArrayList<>();
     private final Map<Broker.NamedPartition, Optional<String>> owners = new TreeMap<>(Assignment.ORDER);
-    private final Map<Broker.NamedPartition, GroupState.Share> shares = new TreeMap<>(Assignment.ORDER);
-    private boolean exists;
-    private boolean isSecondRound;
 
     public ShowGroup(Group.Id id) {
         this.id = id;
     }
 
-    @Override
-    public BoundLookup<Topics> question(int index) {
-        return isSecondRound
-                ? new ReadOffsets(id, List.copyOf(owners.keySet())).into(this::add)
-                : new ReadMembers(id).into(found -> found.ifPresent(this::add));
+    public Step<Topics, GroupState> read(int logs) {
+        return Plan.readAll(logs, new ReadMembers(id)).then(parts -> {
+            parts.forEach(part -> part.ifPresent(this::add));
+            return parts.stream().allMatch(Optional::isEmpty)
+                    ? Plan.refuse(QueueRejection.GROUP_NOT_FOUND)
+                    : Plan.readAll(logs, new ReadOffsets(id, List.copyOf(owners.keySet())))
+                            .map(this::state);
+        });
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (!exists) {
-            return Optional.of(Answer.rejected(QueueRejection.GROUP_NOT_FOUND));
-        }
-        if (isSecondRound) {
-            return Optional.of(Answer.done(state()));
-        }
-        isSecondRound = true;
-        return Optional.empty();
-    }
-
-    public GroupState state() {
-        return new GroupState(members, List.copyOf(shares.values()), changes);
+    private GroupState state(List<List<Offsets>> parts) {
+        List<GroupState.Share> shares = parts.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(Offsets::lane, Assignment.ORDER))
+                .map(one -> GroupState.Share.of(one.lane, one.committed, one.end, owners.get(one.lane)))
+                .toList();
+        return new GroupState(members, shares, changes);
     }
 
     private void add(Part part) {
-        exists = true;
         changes.addAll(part.changes);
         part.lanes.forEach(lane -> owners.putIfAbsent(lane, Optional.empty()));
         for (GroupMember member : part.members) {
@@ -67,11 +59,6 @@ public final class ShowGroup implements Verb.Gathering<Topics> {
                     .forEach(lane -> owners.put(
                             lane, Optional.of(name).filter(any -> Sharing.of(member) == Sharing.PARTITIONS)));
         }
-    }
-
-    private void add(List<Offsets> all) {
-        all.forEach(one ->
-                shares.put(one.lane, GroupState.Share.of(one.lane, one.committed, one.end, owners.get(one.lane))));
     }
 
     private record Part(List<Group.Change> changes, List<Broker.NamedPartition> lanes, List<GroupMember> members) {}

@@ -26,19 +26,20 @@ import java.util.stream.IntStream;
 record SpreadSend(SendRequest request, List<KeyedValue> contents, int partitions, long nowNanos)
         implements Plan<Topics> {
     @Override
-    public Step<Topics> begin(int logs) {
+    public Step<Topics, Answer> begin(int logs) {
         if (request.messages().stream().anyMatch(one -> one.partition().orElse(0) >= partitions)) {
-            return new Done<>(Send.noPartition(partitions));
+            return Plan.done(Send.noPartition(partitions));
         }
         List<Id128> ids =
                 request.messages().stream().flatMap(one -> one.id().stream()).toList();
         return ids.isEmpty()
                 ? send(logs, List.of())
                 : new Logs(request.topic().tenant(), logs)
-                        .readAll(new Send.FindIds(request.topic(), ids, nowNanos), known -> send(logs, known));
+                        .readAll(new Send.FindIds(request.topic(), ids, nowNanos))
+                        .then(known -> send(logs, known));
     }
 
-    private Step<Topics> send(int logs, List<Map<Id128, Integer>> known) {
+    private Step<Topics, Answer> send(int logs, List<Map<Id128, Integer>> known) {
         Map<Id128, Integer> byId = new HashMap<>();
         known.forEach(byId::putAll);
         List<Integer> chosen = IntStream.range(0, contents.size())

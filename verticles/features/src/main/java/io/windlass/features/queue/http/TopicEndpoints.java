@@ -40,21 +40,14 @@ public final class TopicEndpoints {
         return List.of(
                 change(spreads),
                 get(802, TOPIC, READ, "Describes a topic").asks(ShowTopic.class, ConfiguredTopic.class),
-                Endpoints.gathers(
-                        get(803, ALL_PATH, READ, "Lists the topics"),
-                        ListTopics.class,
-                        ListTopics.Page.class,
-                        (list, spread) -> list.gathering()),
+                get(803, ALL_PATH, READ, "Lists the topics")
+                        .reads(ListTopics.class, ListTopics.Page.class, (list, request) -> list::read),
                 remove(),
-                Endpoints.gathers(
-                        get(
-                                815,
-                                TOPIC + "/partitions",
-                                READ,
-                                "Lists the start and end offsets of a topic's partitions"),
-                        ShowPartitions.class,
-                        ShowPartitions.Told.class,
-                        ShowPartitions::gathering),
+                get(815, TOPIC + "/partitions", READ, "Lists the start and end offsets of a topic's partitions")
+                        .reads(
+                                ShowPartitions.class,
+                                ShowPartitions.Told.class,
+                                (show, request) -> logs -> show.read(logs, SpreadTopics.of(request::shared))),
                 Endpoints.runs(
                         RecordEndpoint.delete(
                                 830, TOPIC + "/messages", OPERATE, "Deletes messages, and keeps the topic"),
@@ -110,7 +103,7 @@ public final class TopicEndpoints {
                         "Sends messages",
                         form.fields(),
                         Optional.empty(),
-                        new Verb.Prepare<>(Sent.RESULT, request -> SendRequest.read(form, request)))
+                        new Verb.Run<>(Sent.RESULT, request -> SendRequest.read(form, request)))
                 .withBody(BODY_BYTES_MAX);
     }
 

@@ -11,7 +11,9 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.QueueLog;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.ports.MappingLease;
 import io.windlass.kernel.query.Finding;
@@ -106,7 +108,7 @@ final class FetchBatches {
     }
 
     /** Fetches from the logs of the wanted partitions; each gets an equal share of the bytes. */
-    static Plan.Step<Topics> fromAll(
+    static Step<Topics, Answer> fromAll(
             Logs logs,
             List<Broker.Wanted> wanted,
             Broker.FetchLimits limits,
@@ -117,7 +119,7 @@ final class FetchBatches {
         var share = limits.with(limits.bytesMin(), bytesMax, limits.waitNanos());
         Map<Integer, Fetch> fetches = new TreeMap<>();
         parts.forEach((log, part) -> fetches.put(log, new Fetch(logs.tenant(), part, share)));
-        Plan.Ask<Topics> step = Logs.ask(fetches, results -> {
+        return Plan.readEach(fetches, question -> question.under(lease)).then(results -> {
             if (results.values().stream().anyMatch(Part::isShort)) {
                 return fromAll(logs, wanted, limits.with(0, limits.bytesMax(), 0), lease, receiver);
             }
@@ -125,8 +127,6 @@ final class FetchBatches {
             results.forEach((log, part) -> found.put(log, part.found));
             return Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane()))));
         });
-        step.questions().replaceAll((log, question) -> question.under(lease));
-        return step;
     }
 
     private Finding<Topics> read(Topics committed) {

@@ -5,7 +5,9 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.topics.TimeSearch;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
 record FindOffsets(Unpacker unpacker, int tenant, List<Broker.TimedOffset> wanted)
         implements Lookup<Topics, List<Broker.TimedOffset>> {
     /** Asks the logs of the wanted partitions; the results have the order of {@code wanted}. */
-    static Plan.Step<Topics> inAll(
+    static Step<Topics, Answer> inAll(
             Unpacker unpacker,
             Logs logs,
             List<Broker.TimedOffset> wanted,
@@ -32,9 +34,9 @@ record FindOffsets(Unpacker unpacker, int tenant, List<Broker.TimedOffset> wante
         Map<Integer, FindOffsets> questions = new TreeMap<>();
         logs.split(wanted, Broker.TimedOffset::lane)
                 .forEach((log, part) -> questions.put(log, new FindOffsets(unpacker, logs.tenant(), part)));
-        return Logs.ask(
-                questions,
-                found -> Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane())))));
+        return Plan.readEach(questions)
+                .then(found ->
+                        Logs.tell(receiver, Logs.merge(found, wanted.stream().map(one -> logs.of(one.lane())))));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
@@ -171,20 +172,16 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     public Plan<Topics> forget(GroupId group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
         return count -> {
             Logs logs = new Logs(group.tenant(), count, spread());
-            return logs.lookUp(
-                    List.of(id(group)),
-                    Group.Id::group,
-                    FindGroup::new,
-                    found -> found.get(0)
-                            .map(state -> forget(logs, state, lanes, refusals))
-                            .orElseGet(() -> new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_NOT_FOUND))));
+            return Plan.read(coordinator(group), new FindGroup(id(group)))
+                    .then(found -> found.map(state -> forget(logs, state, lanes, refusals))
+                            .orElseGet(() -> Plan.refuse(QueueRejection.GROUP_NOT_FOUND)));
         };
     }
 
-    private static Plan.Step<Topics> forget(
+    private static Step<Topics, Answer> forget(
             Logs logs, GroupState group, List<Broker.NamedPartition> lanes, Consumer<List<Refusal>> refusals) {
         if (!group.members().isEmpty() && !group.type().equals(CONSUMER)) {
-            return new Plan.Done<>(Answer.rejected(QueueRejection.GROUP_HAS_MEMBERS));
+            return Plan.refuse(QueueRejection.GROUP_HAS_MEMBERS);
         }
         Set<String> read = group.members().stream()
                 .flatMap(one -> Assignment.topics(Bytes.of(one.metadata())).stream())
@@ -209,16 +206,12 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         return count -> {
             Logs logs = new Logs(group.tenant(), count, spread());
             if (lanes.isEmpty()) {
-                return logs.readAll(
-                        new GroupPlans.AllCommitted(id(group)),
-                        found -> Logs.tell(
+                return logs.readAll(new GroupPlans.AllCommitted(id(group)))
+                        .then(found -> Logs.tell(
                                 receiver, found.stream().flatMap(List::stream).toList()));
             }
-            return logs.lookUpLanes(
-                    lanes,
-                    lane -> lane,
-                    lane -> new FindCommitted(id(group), lane),
-                    found -> Logs.tell(receiver, found));
+            return logs.lookUpLanes(lanes, lane -> lane, lane -> new FindCommitted(id(group), lane))
+                    .then(found -> Logs.tell(receiver, found));
         };
     }
 
@@ -229,13 +222,9 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
         }
 
         return count -> new Logs(tenant, count)
-                .lookUp(
-                        names,
-                        name -> name,
-                        name -> new FindGroup(new Group.Id(tenant, name)),
-                        found -> Logs.tell(
-                                receiver,
-                                found.stream().flatMap(Optional::stream).toList()));
+                .lookUp(names, name -> name, name -> new FindGroup(new Group.Id(tenant, name)))
+                .then(found -> Logs.tell(
+                        receiver, found.stream().flatMap(Optional::stream).toList()));
     }
 
     private record FindCommitted(Group.Id group, Broker.NamedPartition lane) implements RowLookup<Topics, Committed> {
@@ -263,8 +252,8 @@ public abstract class KafkaGroups implements ReaderGroups<Topics> {
     }
 
     /** A log also has rows of groups that only read its topics; those are left out. */
-    private static Plan.Step<Topics> allGroups(Logs logs, Consumer<List<GroupState>> receiver) {
-        return logs.readAll(new AllGroups(logs.tenant()), found -> {
+    private static Step<Topics, Answer> allGroups(Logs logs, Consumer<List<GroupState>> receiver) {
+        return logs.readAll(new AllGroups(logs.tenant())).then(found -> {
             List<GroupState> all = new ArrayList<>();
             for (int log = 0; log < found.size(); log++) {
                 for (GroupState group : found.get(log)) {

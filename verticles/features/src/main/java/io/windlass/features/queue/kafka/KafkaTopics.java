@@ -13,7 +13,9 @@ import io.windlass.features.queue.topics.DeleteMessages;
 import io.windlass.features.queue.topics.RemoveTopic;
 import io.windlass.features.queue.topics.TopicChange;
 import io.windlass.features.queue.topics.TopicPlans;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
@@ -44,20 +46,16 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
 
     @Override
     public Plan<Topics> topics(int tenant, List<String> names, Consumer<List<TopicState>> receiver) {
-        Function<Stream<ConfiguredTopic>, Plan.Step<Topics>> tell =
+        Function<Stream<ConfiguredTopic>, Step<Topics, Answer>> tell =
                 found -> Logs.tell(receiver, found.map(KafkaTopics::state).toList());
         if (names.isEmpty()) {
             return count -> new Logs(tenant, count)
-                    .readAll(
-                            new AllTopics(tenant),
-                            found -> tell.apply(found.stream().flatMap(List::stream)));
+                    .readAll(new AllTopics(tenant))
+                    .then(found -> tell.apply(found.stream().flatMap(List::stream)));
         }
         return count -> new Logs(tenant, count)
-                .lookUp(
-                        names,
-                        name -> name,
-                        name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)),
-                        found -> tell.apply(found.stream().flatMap(Optional::stream)));
+                .lookUp(names, name -> name, name -> new ConfiguredTopic.Find(new Topic.Id(tenant, name)))
+                .then(found -> tell.apply(found.stream().flatMap(Optional::stream)));
     }
 
     /** The home of a name never gives a number twice, so both together identify a topic. */
@@ -86,8 +84,7 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
 
     @Override
     public Plan<Topics> removeTopic(int tenant, String topic) {
-        return count ->
-                new Plan.Execute<>(TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))), Plan.Done::new);
+        return count -> Plan.submit(TopicPlans.remove(new RemoveTopic(new Topic.Id(tenant, topic))));
     }
 
     @Override
@@ -99,10 +96,9 @@ public abstract class KafkaTopics extends KafkaGroups implements TopicCatalog<To
     @Override
     public Plan<Topics> sizes(int tenant, Consumer<List<Size>> receiver) {
         return count -> new Logs(tenant, count)
-                .readAll(
-                        new AllSizes(tenant),
-                        found -> Logs.tell(
-                                receiver, found.stream().flatMap(List::stream).toList()));
+                .readAll(new AllSizes(tenant))
+                .then(found ->
+                        Logs.tell(receiver, found.stream().flatMap(List::stream).toList()));
     }
 
     private record AllSizes(int tenant) implements RowLookup<Topics, List<Size>> {

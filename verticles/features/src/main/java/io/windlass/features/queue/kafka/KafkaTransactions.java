@@ -8,7 +8,9 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.features.queue.state.Transaction;
 import io.windlass.features.queue.transactions.CoordinatorCommand;
 import io.windlass.features.queue.transactions.TransactionPlans;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
@@ -45,12 +47,7 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
     public Plan<Topics> extend(
             Transactor transactor, List<Broker.NamedPartition> lanes, Consumer<List<Broker.NamedPartition>> missing) {
         return count -> TransactionPlans.extend(
-                logs(transactor.tenant(), count),
-                id(transactor),
-                session(transactor),
-                lanes,
-                missing,
-                () -> new Plan.Done<>(Logs.DONE));
+                logs(transactor.tenant(), count), id(transactor), session(transactor), lanes, missing);
     }
 
     @Override
@@ -83,12 +80,12 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
         return count -> {
             Logs logs = logs(group.tenant(), count);
             if (lanes.isEmpty()) {
-                return logs.readAll(find, found -> tell(receiver, found));
+                return logs.readAll(find).then(found -> tell(receiver, found));
             }
             List<Broker.NamedPartition> onePerLog = logs.split(lanes, lane -> lane).values().stream()
                     .map(part -> part.get(0))
                     .toList();
-            return logs.lookUpLanes(onePerLog, lane -> lane, lane -> find, found -> tell(receiver, found));
+            return logs.lookUpLanes(onePerLog, lane -> lane, lane -> find).then(found -> tell(receiver, found));
         };
     }
 
@@ -118,13 +115,12 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
     @Override
     public Plan<Topics> find(int tenant, List<String> names, Consumer<List<TransactionState>> receiver) {
         return count -> names.isEmpty()
-                ? logs(tenant, count).readAll(new FindIds(tenant, Optional.empty()), found -> tell(receiver, found))
+                ? logs(tenant, count)
+                        .readAll(new FindIds(tenant, Optional.empty()))
+                        .then(found -> tell(receiver, found))
                 : logs(tenant, count)
-                        .lookUp(
-                                names,
-                                name -> name,
-                                name -> new FindIds(tenant, Optional.of(name)),
-                                found -> tell(receiver, found));
+                        .lookUp(names, name -> name, name -> new FindIds(tenant, Optional.of(name)))
+                        .then(found -> tell(receiver, found));
     }
 
     private record FindWritten(Enlistment.Id id) implements RowLookup<Topics, List<Broker.NamedPartition>> {
@@ -140,10 +136,11 @@ record KafkaTransactions(KafkaBroker broker) implements TransactionCoordinator<T
     @Override
     public Plan<Topics> partitions(int tenant, long producer, Consumer<List<Broker.NamedPartition>> receiver) {
         return count -> logs(tenant, count)
-                .readAll(new FindWritten(new Enlistment.Id(tenant, producer)), found -> tell(receiver, found));
+                .readAll(new FindWritten(new Enlistment.Id(tenant, producer)))
+                .then(found -> tell(receiver, found));
     }
 
-    private static <T> Plan.Step<Topics> tell(Consumer<List<T>> receiver, List<List<T>> parts) {
+    private static <T> Step<Topics, Answer> tell(Consumer<List<T>> receiver, List<List<T>> parts) {
         return Logs.tell(receiver, parts.stream().flatMap(List::stream).toList());
     }
 }

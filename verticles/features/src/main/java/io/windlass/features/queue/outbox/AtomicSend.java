@@ -14,8 +14,8 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.endpoint.Verb;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -36,7 +36,6 @@ public final class AtomicSend {
     private final int source;
     private final List<Map.Entry<Integer, Send>> sends;
     private final Function<Map<Integer, List<Document>>, Answer> then;
-    private final List<Checked> checked = new ArrayList<>();
     private final List<SendOutbox.Serial> delivered = new ArrayList<>();
     private final Map<Integer, List<Document>> results = new TreeMap<>();
 
@@ -66,56 +65,40 @@ public final class AtomicSend {
     }
 
     /** The first step. Messages for one log need no outbox. */
-    public Plan.Step<Topics> begin() {
+    public Step<Topics, Answer> begin() {
         if (sends.size() > 1) {
-            return check();
+            return Plan.each(sends, this::check)
+                    .then(checked -> submit(source, new OutboxCommand.StageParcels(topic, source, home, checked))
+                            .then(staged -> deliver(staged, checked.iterator())));
         }
-        return execute(
-                source,
-                sends.get(0).getValue(),
-                answer -> new Plan.Done<>(
-                        answer instanceof Answer.Accepted ? then.apply(Map.of(source, results(answer))) : answer));
+        return submit(source, sends.get(0).getValue()).map(answer -> then.apply(Map.of(source, results(answer))));
     }
 
-    private Plan.Step<Topics> check() {
-        if (checked.size() == sends.size()) {
-            return execute(
-                    source,
-                    new OutboxCommand.StageParcels(topic, source, home, checked),
-                    answer -> answer instanceof Answer.Accepted
-                            ? deliver(answer, checked.iterator())
-                            : new Plan.Done<>(answer));
-        }
-        Map.Entry<Integer, Send> next = sends.get(checked.size());
-        return execute(next.getKey(), new CheckParcel(topic, partitions, source), answer -> {
-            if (!(answer instanceof Answer.Accepted)) {
-                return new Plan.Done<>(answer);
-            }
-            checked.add(new Checked(
-                    next.getKey(),
-                    (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),
-                    AnswerNumbers.of(answer, CheckParcel.HIGHEST),
-                    next.getValue()));
-            return check();
-        });
+    private Step<Topics, Checked> check(Map.Entry<Integer, Send> send) {
+        return submit(send.getKey(), new CheckParcel(topic, partitions, source))
+                .map(answer -> new Checked(
+                        send.getKey(),
+                        (int) AnswerNumbers.of(answer, CheckParcel.TOPIC_NUMBER),
+                        AnswerNumbers.of(answer, CheckParcel.HIGHEST),
+                        send.getValue()));
     }
 
     /** A log that fails does not hold up the others. */
-    private Plan.Step<Topics> deliver(Answer staged, Iterator<Checked> rest) {
+    private Step<Topics, Answer> deliver(Answer staged, Iterator<Checked> rest) {
         if (!rest.hasNext()) {
             Answer answer = results.size() == sends.size() ? then.apply(results) : UNDER_WAY;
-            return execute(source, new OutboxCommand.ConfirmParcels(delivered), any -> new Plan.Done<>(answer));
+            return submit(source, new OutboxCommand.ConfirmParcels(delivered)).transform(any -> Plan.done(answer));
         }
         Checked next = rest.next();
         long number = AnswerNumbers.of(staged, ParcelsStaged.NUMBER + next.log());
-        return execute(
-                next.log(),
-                new OutboxCommand.DeliverParcel(
-                        new SendOutbox.Serial(source, number),
-                        AnswerNumbers.of(staged, ParcelsStaged.CONFIRMED + next.log()),
-                        next.topicNumber(),
-                        next.send()),
-                answer -> {
+        return submit(
+                        next.log(),
+                        new OutboxCommand.DeliverParcel(
+                                new SendOutbox.Serial(source, number),
+                                AnswerNumbers.of(staged, ParcelsStaged.CONFIRMED + next.log()),
+                                next.topicNumber(),
+                                next.send()))
+                .transform(answer -> {
                     if (answer instanceof Answer.Accepted) {
                         delivered.add(new SendOutbox.Serial(next.log(), number));
                     }
@@ -127,8 +110,8 @@ public final class AtomicSend {
                 });
     }
 
-    private Plan.Step<Topics> execute(int log, QueueCommand command, Function<Answer, Plan.Step<Topics>> next) {
-        return new Plan.Execute<>(new Verb.Intent<>(route(topic, log, home), command), next);
+    private Step<Topics, Answer> submit(int log, QueueCommand command) {
+        return Plan.submit(route(topic, log, home), command);
     }
 
     private static List<Document> results(Answer answer) {

@@ -2,9 +2,9 @@ package io.windlass.features.queue.state;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -62,39 +61,24 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
     }
 
     /** Looks each item up in the log of its name; the results have the order of the items. */
-    public <T, R> Plan.Step<Topics> lookUp(
-            List<T> items,
-            Function<T, String> name,
-            Function<T, RowLookup<Topics, R>> reader,
-            Function<List<R>, Plan.Step<Topics>> then) {
-        return readEach(
-                items.stream()
-                        .map(item -> new Placed<>(of(name.apply(item)), Optional.empty(), reader.apply(item)))
-                        .toList(),
-                then);
+    public <T, R> Step<Topics, List<R>> lookUp(
+            List<T> items, Function<T, String> name, Function<T, RowLookup<Topics, R>> reader) {
+        return readEach(items.stream()
+                .map(item -> new Placed<>(of(name.apply(item)), Optional.empty(), reader.apply(item)))
+                .toList());
     }
 
     /** Looks each item up in the log of its partition; the results have the order of the items. */
-    public <T, R> Plan.Step<Topics> lookUpLanes(
-            List<T> items,
-            Function<T, Broker.NamedPartition> lane,
-            Function<T, RowLookup<Topics, R>> reader,
-            Function<List<R>, Plan.Step<Topics>> then) {
-        return readEach(
-                items.stream()
-                        .map(item ->
-                                new Placed<>(of(lane.apply(item)), Optional.of(lane.apply(item)), reader.apply(item)))
-                        .toList(),
-                then);
+    public <T, R> Step<Topics, List<R>> lookUpLanes(
+            List<T> items, Function<T, Broker.NamedPartition> lane, Function<T, RowLookup<Topics, R>> reader) {
+        return readEach(items.stream()
+                .map(item -> new Placed<>(of(lane.apply(item)), Optional.of(lane.apply(item)), reader.apply(item)))
+                .toList());
     }
 
     /** Reads all logs; the results have the order of the logs. */
-    public <R> Plan.Step<Topics> readAll(RowLookup<Topics, R> reader, Function<List<R>, Plan.Step<Topics>> then) {
-        return readEach(
-                IntStream.range(0, count)
-                        .mapToObj(log -> new Placed<>(log, Optional.empty(), reader))
-                        .toList(),
-                then);
+    public <R> Step<Topics, List<R>> readAll(RowLookup<Topics, R> reader) {
+        return Plan.readAll(count, reader);
     }
 
     private record Placed<R>(int log, Optional<Broker.NamedPartition> lane, RowLookup<Topics, R> reader) {}
@@ -123,37 +107,13 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
         return lanes.anyMatch(lane -> rows.spreads.isElsewhere(tenant, lane));
     }
 
-    private <R> Plan.Step<Topics> readEach(List<Placed<R>> all, Function<List<R>, Plan.Step<Topics>> then) {
+    private <R> Step<Topics, List<R>> readEach(List<Placed<R>> all) {
         Map<Integer, List<Placed<R>>> parts = new TreeMap<>();
         all.forEach(
                 one -> parts.computeIfAbsent(one.log, none -> new ArrayList<>()).add(one));
         Map<Integer, Lookup<Topics, List<R>>> lookups = new TreeMap<>();
         parts.forEach((log, part) -> lookups.put(log, new ReadEach<>(tenant, part)));
-        return ask(lookups, found -> then.apply(merge(found, all.stream().map(Placed::log))));
-    }
-
-    /**
-     * Asks some logs at once, and goes on with the results of those that have one. A refusal ends
-     * the plan.
-     */
-    public static <R> Plan.Ask<Topics> ask(
-            Map<Integer, ? extends Lookup<Topics, R>> lookups, Function<Map<Integer, R>, Plan.Step<Topics>> then) {
-        // Each log has its own slot, because they answer on different threads.
-        Map<Integer, List<R>> slots = new TreeMap<>();
-        Map<Integer, BoundLookup<Topics>> questions = new TreeMap<>();
-        lookups.forEach((log, lookup) -> {
-            List<R> slot = new ArrayList<>();
-            slots.put(log, slot);
-            questions.put(log, lookup.into(result -> {
-                slot.clear();
-                slot.add(result);
-            }));
-        });
-        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
-            Map<Integer, R> results = new TreeMap<>();
-            slots.forEach((log, slot) -> slot.forEach(result -> results.put(log, result)));
-            return then.apply(results);
-        }));
+        return Plan.readEach(lookups).map(found -> merge(found, all.stream().map(Placed::log)));
     }
 
     /** Undoes a split: takes the next result of each log in {@code order}. */
@@ -164,28 +124,13 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
     }
 
     /** Submits a command to each of some logs, in the map's order. A refusal ends the plan. */
-    public static Plan.Step<Topics> submit(
-            Map<Integer, QueueCommand> commands, Function<List<Answer>, Plan.Step<Topics>> then) {
-        return submit(List.copyOf(commands.entrySet()), new ArrayList<>(), then);
-    }
-
-    private static Plan.Step<Topics> submit(
-            List<Map.Entry<Integer, QueueCommand>> commands,
-            List<Answer> answers,
-            Function<List<Answer>, Plan.Step<Topics>> then) {
-        if (answers.size() == commands.size()) {
-            return then.apply(answers);
-        }
-        Map.Entry<Integer, QueueCommand> next = commands.get(answers.size());
-        return new Plan.Submit<>(next.getKey(), next.getValue(), answer -> {
-            answers.add(answer);
-            return Plan.ifAccepted(() -> submit(commands, answers, then)).apply(answer);
-        });
+    public static Step<Topics, List<Answer>> submit(Map<Integer, QueueCommand> commands) {
+        return Plan.each(commands.keySet(), log -> Plan.submit(Route.at(log), commands.get(log)));
     }
 
     /** Ends a plan by giving its result to a receiver. */
-    public static <R> Plan.Step<Topics> tell(Consumer<R> receiver, R result) {
+    public static <R> Step<Topics, Answer> tell(Consumer<R> receiver, R result) {
         receiver.accept(result);
-        return new Plan.Done<>(DONE);
+        return Plan.done(DONE);
     }
 }

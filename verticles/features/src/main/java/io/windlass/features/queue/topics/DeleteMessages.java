@@ -7,19 +7,18 @@ import io.windlass.features.queue.state.SpreadTopics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
+import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.spi.queue.Broker;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -45,23 +44,11 @@ public record DeleteMessages(Topic.Id topic, int partition, long offset, boolean
     public record Located(TopicPartition.Id lane, long start, LaneIndex.Expiry expiry) {}
 
     /** Reads the index if need be, and deletes. */
-    public Plan.Step<Topics> run(SpreadTopics spread) {
+    public Step<Topics, Answer> run(SpreadTopics spread) {
         Route route = spread.route(topic, partition);
-        List<Located> found = new ArrayList<>();
-        return new Plan.Query<>(
-                new Verb.Inquiry<>(route, new Locate(this).into(found::add)),
-                Plan.ifAccepted(() -> new Plan.Execute<>(
-                        new Verb.Intent<>(
-                                route,
-                                new DeleteMessages(
-                                        topic,
-                                        partition,
-                                        offset,
-                                        isPurge,
-                                        found.stream().findFirst())),
-                        answer -> answer.equals(MOVED)
-                                ? new Plan.Retry<>(() -> run(spread), answer)
-                                : new Plan.Done<>(answer))));
+        return Plan.find(route, new Locate(this))
+                .then(found -> Plan.submit(route, new DeleteMessages(topic, partition, offset, isPurge, found)))
+                .recover(why -> why.equals(MOVED) ? Plan.retry(() -> run(spread), why) : Plan.refuse(why));
     }
 
     private record Locate(DeleteMessages wanted) implements Lookup<Topics, Located> {

@@ -4,7 +4,8 @@ import io.windlass.features.queue.state.QueueRejection;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
@@ -22,9 +23,9 @@ public record FindTopic(Topic.Id id) implements RowLookup<Topics, Optional<FindT
         return rows.topics.find(id).map(topic -> new Found(topic, rows.spreads.has(topic)));
     }
 
-    /** The question to the topic's home, which refuses if the topic is missing. */
-    public static Verb.Inquiry<Topics> required(Topic.Id id, Consumer<Found> receiver) {
-        return new Verb.Inquiry<>(id.route(), new Required(new FindTopic(id)).into(receiver));
+    /** Asks the topic's home, which refuses if the topic is missing. */
+    public static Step<Topics, Found> required(Topic.Id id) {
+        return Plan.read(id.route(), new Required(new FindTopic(id)));
     }
 
     private record Required(FindTopic find) implements Lookup<Topics, Found> {

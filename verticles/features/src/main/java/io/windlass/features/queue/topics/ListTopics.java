@@ -3,12 +3,11 @@ package io.windlass.features.queue.topics;
 import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,19 +34,9 @@ public record ListTopics(
             Optional<String> nextCursor)
             implements RecordDocument {}
 
-    public Verb.Gathering<Topics> gathering() {
-        List<ConfiguredTopic> found = new ArrayList<>();
-        return new Verb.Gathering<>() {
-            @Override
-            public BoundLookup<Topics> question(int index) {
-                return new AllTopics(tenant).into(found::addAll);
-            }
-
-            @Override
-            public Optional<Answer> answer() {
-                return Optional.of(page(found));
-            }
-        };
+    public Step<Topics, Answer> read(int logs) {
+        return Plan.readAll(logs, new AllTopics(tenant))
+                .map(parts -> page(parts.stream().flatMap(List::stream).toList()));
     }
 
     /** The requested page of all topics. */

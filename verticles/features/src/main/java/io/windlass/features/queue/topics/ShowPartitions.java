@@ -6,19 +6,19 @@ import io.windlass.features.queue.state.Topic;
 import io.windlass.features.queue.state.TopicPartition;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Reads the offset range and size of each partition of a topic. */
 public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowPartitions.Share> {
@@ -66,30 +66,16 @@ public record ShowPartitions(Topic.Id topic) implements Lookup<Topics, ShowParti
     }
 
     /** Asks the logs of the topic. */
-    public Verb.Gathering<Topics> gathering(SpreadTopics spread) {
-        List<Share> shares = new ArrayList<>();
-        return new Verb.Gathering<>() {
-            @Override
-            public boolean asks(int index, int logs) {
-                return spread.mayBeIn(topic, index, logs);
-            }
-
-            @Override
-            public BoundLookup<Topics> question(int index) {
-                return into(shares::add);
-            }
-
-            @Override
-            public Optional<Answer> answer() {
-                List<Part> all = shares.stream()
-                        .flatMap(share -> share.parts.stream())
-                        .sorted(Comparator.comparingInt(Part::partition))
-                        .toList();
-                return Optional.of(
-                        shares.stream().allMatch(share -> share.count == all.size())
-                                ? Answer.done(new Told(all))
-                                : SharedTable.STALE);
-            }
-        };
+    public Step<Topics, Answer> read(int logs, SpreadTopics spread) {
+        return Plan.readEach(IntStream.range(0, logs).filter(log -> spread.mayBeIn(topic, log, logs)), log -> this)
+                .map(shares -> {
+                    List<Part> all = shares.stream()
+                            .flatMap(share -> share.parts.stream())
+                            .sorted(Comparator.comparingInt(Part::partition))
+                            .toList();
+                    return shares.stream().allMatch(share -> share.count == all.size())
+                            ? Answer.done(new Told(all))
+                            : SharedTable.STALE;
+                });
     }
 }

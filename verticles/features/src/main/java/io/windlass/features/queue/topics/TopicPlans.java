@@ -7,6 +7,7 @@ import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -16,12 +17,9 @@ import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 
 /**
  * Changes topics in a queue of several logs. A change is answered when every log has it. If the
@@ -49,50 +47,40 @@ public final class TopicPlans {
         Verb.Intent<Topics> intent =
                 intent(change.id(), command.apply(1), logs -> spread(change.id(), command.apply(logs)));
         return count -> change.fault()
-                .<Plan.Step<Topics>>map(Plan.Done::new)
-                .orElseGet(() -> new Plan.Execute<>(
-                        intent,
-                        answer -> answer.equals(FormatFeature.TOO_NEW) && tags.isEmpty()
-                                ? read(change, count, TopicPlans::inFormat2)
-                                : new Plan.Done<>(answer)));
+                .<Step<Topics, Answer>>map(Plan::done)
+                .orElseGet(() -> Plan.submit(intent)
+                        .transform(answer -> answer.equals(FormatFeature.TOO_NEW) && tags.isEmpty()
+                                ? read(change).then(TopicPlans::inFormat2)
+                                : Plan.done(answer)));
     }
 
     /** Tells whether a change would be refused. */
     public static Plan<Topics> check(TopicChange change) {
         return count -> change.fault()
-                .<Plan.Step<Topics>>map(Plan.Done::new)
-                .orElseGet(() -> read(change, count, after -> new Plan.Done<>(Logs.DONE)));
+                .<Step<Topics, Answer>>map(Plan::done)
+                .orElseGet(() -> read(change).map(after -> Logs.DONE));
     }
 
-    private static Plan.Step<Topics> read(
-            TopicChange change, int logs, Function<ConfiguredTopic, Plan.Step<Topics>> then) {
-        return new Logs(change.id().tenant(), logs)
-                .lookUp(
-                        List.of(change.id()),
-                        Topic.Id::topic,
-                        ConfiguredTopic.Find::new,
-                        found -> change.over(found.get(0), Plan.Done::new, then));
+    private static Step<Topics, ConfiguredTopic> read(TopicChange change) {
+        return Plan.read(change.id().route(), new ConfiguredTopic.Find(change.id()))
+                .then(found -> change.over(found, Plan::refuse, Plan::done));
     }
 
     /** During an upgrade a topic has no config, and a new one stays in its home. */
-    private static Plan.Step<Topics> inFormat2(ConfiguredTopic after) {
+    private static Step<Topics, Answer> inFormat2(ConfiguredTopic after) {
         Topic.Terms terms = after.topic().terms();
         PutTopic put = new PutTopic(
                 after.topic().id(),
                 Optional.of(terms.partitions()),
                 terms.retention(),
                 Optional.of(terms.maxDeliveries()));
-        return after.settings().fitsFormat2()
-                ? execute(put.id(), put, Plan.Done::new)
-                : new Plan.Done<>(FormatFeature.TOO_NEW);
+        return after.settings().fitsFormat2() ? Plan.submit(put.id().route(), put) : Plan.done(FormatFeature.TOO_NEW);
     }
 
-    private static Plan.Step<Topics> spread(Topic.Id id, Command<Topics> command) {
-        return execute(
-                id,
-                command,
-                answer -> answer.equals(ConfigureTopic.STILL_THERE)
-                        ? new Plan.Retry<>(() -> spread(id, command), answer)
+    private static Step<Topics, Answer> spread(Topic.Id id, Command<Topics> command) {
+        return Plan.submit(id.route(), command)
+                .transform(answer -> answer.equals(ConfigureTopic.STILL_THERE)
+                        ? Plan.retry(() -> spread(id, command), answer)
                         : whenCopied(id, answer));
     }
 
@@ -104,16 +92,13 @@ public final class TopicPlans {
     public static Verb.Intent<Topics> remove(RemoveTopic remove, Optional<String> tags) {
         Command<Topics> command = CONDITIONS.guard(remove, tags);
         return intent(
-                remove.id(), command, logs -> execute(remove.id(), command, answer -> whenCopied(remove.id(), answer)));
+                remove.id(),
+                command,
+                logs -> Plan.submit(remove.id().route(), command).transform(answer -> whenCopied(remove.id(), answer)));
     }
 
     private static Verb.Intent<Topics> intent(Topic.Id id, Command<Topics> command, Plan<Topics> plan) {
         return new Verb.Intent<>(id.route(), command, Optional.empty(), Optional.of(first -> plan));
-    }
-
-    private static Plan.Step<Topics> execute(
-            Topic.Id id, Command<Topics> command, Function<Answer, Plan.Step<Topics>> then) {
-        return new Plan.Execute<>(new Verb.Intent<>(id.route(), command), then);
     }
 
     /** The commands that bring the changes of this log to the others. */
@@ -142,30 +127,18 @@ public final class TopicPlans {
         }
     }
 
-    private static Plan.Step<Topics> whenCopied(Topic.Id id, Answer answer) {
+    private static Step<Topics, Answer> whenCopied(Topic.Id id, Answer answer) {
         if (answer instanceof Unavailable) {
-            return new Plan.Done<>(answer);
+            return Plan.done(answer);
         }
-        List<Errand<Topics>> errands = new ArrayList<>();
-        return new Plan.Query<>(
-                new Verb.Inquiry<>(id.route(), new FindErrands(id).into(errands::addAll)),
-                orUnderWay(() -> errands.isEmpty()
-                        ? new Plan.Done<>(answer)
-                        : run(errands.iterator(), () -> whenCopied(id, answer))));
+        return Plan.read(id.route(), new FindErrands(id))
+                .then(errands -> Plan.each(errands, TopicPlans::run))
+                .then(
+                        copied -> copied.isEmpty() ? Plan.done(answer) : whenCopied(id, answer),
+                        refusal -> Plan.refuse(Unavailable.UNDER_WAY));
     }
 
-    private static Plan.Step<Topics> run(Iterator<Errand<Topics>> rest, Supplier<Plan.Step<Topics>> then) {
-        if (!rest.hasNext()) {
-            return then.get();
-        }
-        Errand<Topics> errand = rest.next();
-        return new Plan.Execute<>(
-                new Verb.Intent<>(errand.to(), errand.command()),
-                orUnderWay(() -> new Plan.Execute<>(
-                        new Verb.Intent<>(errand.from(), errand.then()), orUnderWay(() -> run(rest, then)))));
-    }
-
-    private static Function<Answer, Plan.Step<Topics>> orUnderWay(Supplier<Plan.Step<Topics>> next) {
-        return answer -> answer instanceof Answer.Accepted ? next.get() : new Plan.Done<>(Unavailable.UNDER_WAY);
+    private static Step<Topics, Answer> run(Errand<Topics> errand) {
+        return Plan.submit(errand.to(), errand.command()).then(() -> Plan.submit(errand.from(), errand.then()));
     }
 }

@@ -11,6 +11,8 @@ import io.windlass.features.queue.state.Transaction.Session;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
@@ -23,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -42,22 +43,19 @@ public final class TransactionPlans {
      *
      * @param numbering allocates a producer id
      */
-    public static Plan.Step<Topics> init(
+    public static Step<Topics, Answer> init(
             Logs logs, CoordinatorCommand.InitTransactions init, Verb.Intent<Topics> numbering) {
-        return new Plan.Submit<>(logs.of(init.id().name()), init, answer -> {
+        return Plan.submit(Route.at(logs.of(init.id().name())), init).transform(answer -> {
             if (answer instanceof Answer.Accepted && AnswerNumbers.of(answer, "producer") < 0) {
-                return new Plan.Execute<>(
-                        numbering,
-                        numbered -> numbered instanceof Answer.Accepted
-                                ? init(
-                                        logs,
-                                        new CoordinatorCommand.InitTransactions(
-                                                init.id(),
-                                                init.timeoutMillis(),
-                                                init.asker(),
-                                                AnswerNumbers.of(numbered, "producer")),
-                                        numbering)
-                                : new Plan.Done<>(numbered));
+                return Plan.submit(numbering)
+                        .then(numbered -> init(
+                                logs,
+                                new CoordinatorCommand.InitTransactions(
+                                        init.id(),
+                                        init.timeoutMillis(),
+                                        init.asker(),
+                                        AnswerNumbers.of(numbered, "producer")),
+                                numbering));
             }
             boolean isUsable = AnswerNumbers.of(answer, "epoch") <= CoordinatorCommand.EPOCH_MAX;
             return whenMarked(logs, init.id(), answer, isUsable ? answer : ENDING, ENDING);
@@ -67,9 +65,9 @@ public final class TransactionPlans {
     /**
      * Ends a transaction. It answers after the markers, so that its producer reads what it wrote.
      */
-    public static Plan.Step<Topics> end(Logs logs, CoordinatorCommand.EndTransaction end) {
-        return new Plan.Submit<>(
-                logs.of(end.id().name()), end, answer -> whenMarked(logs, end.id(), answer, answer, answer));
+    public static Step<Topics, Answer> end(Logs logs, CoordinatorCommand.EndTransaction end) {
+        return Plan.submit(Route.at(logs.of(end.id().name())), end)
+                .transform(answer -> whenMarked(logs, end.id(), answer, answer, answer));
     }
 
     private record FindTransaction(Transaction.Id id) implements RowLookup<Topics, Optional<Transaction>> {
@@ -83,17 +81,17 @@ public final class TransactionPlans {
      * Writes the markers that {@code answer} says are missing, and ends with {@code done} or {@code
      * otherwise}.
      */
-    private static Plan.Step<Topics> whenMarked(
+    private static Step<Topics, Answer> whenMarked(
             Logs logs, Transaction.Id id, Answer answer, Answer done, Answer otherwise) {
         if (AnswerNumbers.of(answer, "unmarked") <= 0) {
-            return new Plan.Done<>(done);
+            return Plan.done(done);
         }
-        return Plan.after(
-                logs.lookUp(List.of(id), Transaction.Id::name, FindTransaction::new, found -> mark(logs, found.get(0))),
-                last -> new Plan.Done<>(last instanceof Answer.Accepted ? done : otherwise));
+        return Plan.read(Route.at(logs.of(id.name())), new FindTransaction(id))
+                .then(found -> mark(logs, found))
+                .then(marked -> Plan.done(done), refusal -> Plan.done(otherwise));
     }
 
-    private static Plan.Step<Topics> mark(Logs logs, Optional<Transaction> found) {
+    private static Step<Topics, Answer> mark(Logs logs, Optional<Transaction> found) {
         Map<Integer, QueueCommand> commands = new LinkedHashMap<>();
         found.filter(Transaction::isEnding).ifPresent(row -> {
             int coordinator = logs.of(row.id().name());
@@ -102,7 +100,7 @@ public final class TransactionPlans {
                             commands.put((coordinator + log) % logs.count(), ParticipantCommand.WriteMarkers.of(row)));
             commands.put(coordinator, TransactionTimers.confirmation(row, row.logs()));
         });
-        return Logs.submit(commands, answers -> new Plan.Done<>(Logs.DONE));
+        return Logs.submit(commands).map(answers -> Logs.DONE);
     }
 
     private record HasLane(int tenant, Broker.NamedPartition lane) implements RowLookup<Topics, Boolean> {
@@ -113,52 +111,54 @@ public final class TransactionPlans {
     }
 
     /**
-     * Opens a transaction in the logs of {@code lanes}, and continues with {@code then}.
+     * Opens a transaction in the logs of {@code lanes}.
      *
      * @param missing takes the lanes that do not exist, in which case nothing is opened
      */
-    public static Plan.Step<Topics> extend(
+    public static Step<Topics, Answer> extend(
             Logs logs,
             Transaction.Id id,
             Session session,
             List<Broker.NamedPartition> lanes,
-            Consumer<List<Broker.NamedPartition>> missing,
-            Supplier<Plan.Step<Topics>> then) {
-        return logs.lookUpLanes(lanes, lane -> lane, lane -> new HasLane(logs.tenant(), lane), exist -> {
-            if (!exist.contains(false)) {
-                return enlist(logs, id, session, logs.split(lanes, lane -> lane).keySet(), then);
-            }
-            missing.accept(IntStream.range(0, lanes.size())
-                    .filter(i -> !exist.get(i))
-                    .mapToObj(lanes::get)
-                    .toList());
-            return new Plan.Done<>(Answer.rejected(QueueRejection.PARTITION_NOT_FOUND));
-        });
+            Consumer<List<Broker.NamedPartition>> missing) {
+        return logs.lookUpLanes(lanes, lane -> lane, lane -> new HasLane(logs.tenant(), lane))
+                .then(exist -> {
+                    if (!exist.contains(false)) {
+                        return enlist(
+                                logs,
+                                id,
+                                session,
+                                logs.split(lanes, lane -> lane).keySet());
+                    }
+                    missing.accept(IntStream.range(0, lanes.size())
+                            .filter(i -> !exist.get(i))
+                            .mapToObj(lanes::get)
+                            .toList());
+                    return Plan.refuse(QueueRejection.PARTITION_NOT_FOUND);
+                });
     }
 
-    private static Plan.Step<Topics> enlist(
-            Logs logs, Transaction.Id id, Session session, Set<Integer> wanted, Supplier<Plan.Step<Topics>> then) {
+    private static Step<Topics, Answer> enlist(Logs logs, Transaction.Id id, Session session, Set<Integer> wanted) {
         int coordinator = logs.of(id.name());
         List<Integer> shifts = wanted.stream()
                 .map(log -> Math.floorMod(log - coordinator, logs.count()))
                 .toList();
-        return new Plan.Submit<>(coordinator, new CoordinatorCommand.ExtendTransaction(id, session, shifts), answer -> {
-            if (!(answer instanceof Answer.Accepted)) {
-                return new Plan.Done<>(answer);
-            }
-            Map<Integer, QueueCommand> commands = new TreeMap<>();
-            wanted.forEach(log -> commands.put(
-                    log, ParticipantCommand.EnlistProducer.of(id, session, AnswerNumbers.of(answer, "serial"))));
-            commands.remove(coordinator);
-            return Logs.submit(commands, answers -> then.get());
-        });
+        return Plan.submit(Route.at(coordinator), new CoordinatorCommand.ExtendTransaction(id, session, shifts))
+                .then(answer -> {
+                    Map<Integer, QueueCommand> commands = new TreeMap<>();
+                    wanted.forEach(log -> commands.put(
+                            log,
+                            ParticipantCommand.EnlistProducer.of(id, session, AnswerNumbers.of(answer, "serial"))));
+                    commands.remove(coordinator);
+                    return Logs.submit(commands).map(answers -> Plan.OK);
+                });
     }
 
     /**
      * Adds offsets to a transaction. The member is checked again afterwards: only then is it sure
      * that whoever gets its partitions next finds the offsets, and waits for them.
      */
-    public static Plan.Step<Topics> stage(
+    public static Step<Topics, Answer> stage(
             Logs logs,
             Transaction.Id id,
             Session session,
@@ -173,9 +173,10 @@ public final class TransactionPlans {
                                 producer, session.epoch(), member.group().group(), part)));
         List<Broker.NamedPartition> lanes =
                 offsets.stream().map(ReaderGroups.Committed::lane).toList();
-        Supplier<Plan.Step<Topics>> staging =
-                () -> Logs.submit(commands, answers -> asMember(logs, member, () -> new Plan.Done<>(Logs.DONE)));
-        return asMember(logs, member, () -> extend(logs, id, session, lanes, missing -> {}, staging));
+        return checkMember(logs, member)
+                .then(() -> extend(logs, id, session, lanes, missing -> {}))
+                .then(() -> Logs.submit(commands))
+                .then(() -> checkMember(logs, member));
     }
 
     private record CheckMember(ReaderGroups.MemberId member) implements RowLookup<Topics, Optional<QueueRejection>> {
@@ -193,17 +194,11 @@ public final class TransactionPlans {
     }
 
     /** A producer that names no member commits for any group, as in Kafka. */
-    private static Plan.Step<Topics> asMember(
-            Logs logs, ReaderGroups.MemberId member, Supplier<Plan.Step<Topics>> then) {
+    private static Step<Topics, Answer> checkMember(Logs logs, ReaderGroups.MemberId member) {
         if (member.id().isEmpty() && member.generation() < 0) {
-            return then.get();
+            return Plan.done(Plan.OK);
         }
-        return logs.lookUp(
-                List.of(member),
-                one -> one.group().group(),
-                CheckMember::new,
-                found -> found.get(0)
-                        .<Plan.Step<Topics>>map(why -> new Plan.Done<>(Answer.rejected(why)))
-                        .orElseGet(then));
+        return Plan.read(Route.at(logs.of(member.group().group())), new CheckMember(member))
+                .map(refusal -> refusal.map(Answer::rejected).orElse(Plan.OK));
     }
 }

@@ -186,8 +186,9 @@ final class AccountEndpoints {
         String accountId = request.get(WalletFields.ACCOUNT_ID);
         int tenant = request.tenant();
         if (Catalog.isStriped(request, accountId)) {
-            return Read.good(new StripedAccount(
-                    Wallets.name(tenant, accountId), account -> Answer.done(ofStripes.apply(account))));
+            Plan<Wallets> plan = partitions -> StripedAccount.read(Wallets.name(tenant, accountId), partitions)
+                    .map(account -> Answer.done(ofStripes.apply(account)));
+            return Read.good(plan);
         }
         Question<Wallets> question = (state, now) -> new Finding.Found<>(state.find(tenant, accountId)
                 .map(row -> Answer.done(rendering.of(state, row, now)))

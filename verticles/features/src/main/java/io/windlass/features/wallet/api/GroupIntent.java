@@ -8,7 +8,8 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.tcc.GroupTransfer;
 import io.windlass.features.wallet.tcc.Leg;
-import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.rule.Command;
@@ -50,7 +51,7 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
     }
 
     /** Finds the legs that fund others, then runs the request. */
-    private Plan.Step<Wallets> fund(GuardedRequest request, int partitions, int first) {
+    private Step<Wallets, Answer> fund(GuardedRequest request, int partitions, int first) {
         Verb.Intent<Wallets> intent = request.intent().in(partitions, first);
         HoldGroup group = (HoldGroup) intent.command();
         if (!group.note().hasDetails()
@@ -58,15 +59,14 @@ record GroupIntent(Catalog catalog, CommandId id, List<Route> routes, boolean is
             return request.begin(partitions, first);
         }
         return new Fundings(tenant(), group.legs(), catalog)
-                .find(
-                        first,
-                        legs -> new GuardedRequest(
-                                        catalog,
-                                        id,
-                                        request.payers(),
-                                        request.routedBy(),
-                                        new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, isAwaited)))
-                                .begin(partitions, first));
+                .find(first)
+                .then(legs -> new GuardedRequest(
+                                catalog,
+                                id,
+                                request.payers(),
+                                request.routedBy(),
+                                new Verb.Intent<>(intent.route(), new HoldGroup(id, tenant(), legs, isAwaited)))
+                        .begin(partitions, first));
     }
 
     private int tenant() {

@@ -9,6 +9,8 @@ import io.windlass.features.wallet.ledger.Transfer;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
@@ -19,7 +21,6 @@ import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -54,7 +55,7 @@ record GuardedRequest(
     }
 
     /** {@code first} is the number of the group's lowest partition. */
-    Plan.Step<Wallets> begin(int partitions, int first) {
+    Step<Wallets, Answer> begin(int partitions, int first) {
         int tenant = intent.route().tenant();
         IdUse use = new IdUse(
                 id,
@@ -63,30 +64,25 @@ record GuardedRequest(
                         .map(payer -> IdUse.Payer.of(catalog, tenant, payer, partitions))
                         .toList(),
                 routedBy);
-        Plan.Step<Wallets> execute = new Plan.Execute<>(intent, Plan.Done::new);
+        Step<Wallets, Answer> execute = Plan.submit(intent);
         if (use.payers().stream().allMatch(payer -> !payer.isStriped() && payer.home() == use.partition())) {
             return execute;
         }
         IdGuard guard = new IdGuard(List.of(use), partitions, first);
-        return Plan.after(
-                guard.begin(),
-                Plan.ifAccepted(
-                        () -> guard.rival(0).map(rival -> compare(rival, first)).orElse(execute)));
+        return guard.begin()
+                .then(() -> guard.rival(0).map(rival -> compare(rival, first)).orElse(execute));
     }
 
     /** Reads the request that has the id. A claim leads to it, unless it has not been decided. */
-    private Plan.Step<Wallets> compare(IdGuard.Rival rival, int first) {
+    private Step<Wallets, Answer> compare(IdGuard.Rival rival, int first) {
         List<IdClaim> claims = new ArrayList<>();
         Command<Wallets> command = intent.command();
-        return new Plan.Ask<>(
-                Map.of(rival.partition(), new ReadRival(rival, id, command).into(claims::add)),
-                answer -> claims.isEmpty()
-                        ? new Plan.Done<>(answer)
-                        : new Plan.Ask<>(
-                                Map.of(
-                                        claims.get(0).partition() - first,
-                                        new ReadOutcome(claims.get(0), command, answer).asQuestion()),
-                                Plan.Done::new));
+        return Plan.ask(Route.at(rival.partition()), new ReadRival(rival, id, command).into(claims::add))
+                .transform(answer -> claims.isEmpty()
+                        ? Plan.done(answer)
+                        : Plan.ask(
+                                Route.at(claims.get(0).partition() - first),
+                                new ReadOutcome(claims.get(0), command, answer).asQuestion()));
     }
 
     private record ReadRival(IdGuard.Rival rival, CommandId id, Command<Wallets> command)

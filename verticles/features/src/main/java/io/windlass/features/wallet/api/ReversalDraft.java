@@ -17,6 +17,8 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.features.wallet.saga.TransferAcross;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -33,14 +35,12 @@ import java.util.function.Function;
 
 /** Looks up a transfer, a capture or a group, and builds its reversal. Used for one request. */
 final class ReversalDraft {
-    private static final Answer DRAFTED = Answer.done(out -> {});
 
     private final Request request;
     private final int tenant;
     private final CommandId original;
     private final CommandId id;
     private final Optional<String> amount;
-    private Optional<Verb.Intent<Wallets>> intent = Optional.empty();
 
     private ReversalDraft(Request request) {
         this.request = request;
@@ -50,7 +50,7 @@ final class ReversalDraft {
         this.amount = request.find(WalletFields.PART);
     }
 
-    static Read<Verb.Preparation<Wallets>> read(Request request) {
+    static Read<Plan<Wallets>> read(Request request) {
         ReversalDraft draft = new ReversalDraft(request);
         WantedPayment wanted = new WantedPayment(
                 request,
@@ -58,9 +58,7 @@ final class ReversalDraft {
                 draft.original,
                 request.find(WalletFields.PAID),
                 request.find(WalletFields.CAPTURED));
-        return Read.good(new Verb.Preparation<>(
-                new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)),
-                () -> draft.intent.orElseThrow()));
+        return Read.good(new TransferSearch<>(wanted, new ReadPaid(), draft::ofTransfer, Optional.of(draft::ofParts)));
     }
 
     /**
@@ -85,9 +83,9 @@ final class ReversalDraft {
         }
     }
 
-    private Answer ofTransfer(Optional<Paid> paid) {
+    private Step<Wallets, Answer> ofTransfer(Optional<Paid> paid) {
         if (paid.isEmpty()) {
-            return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
+            return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
         if (request.find(WalletFields.LEG).orElse(0L) != 0) {
             return invalid(WalletFields.LEG, "a single transfer has only the leg 0");
@@ -117,12 +115,12 @@ final class ReversalDraft {
                 : catalog.route(reversal);
     }
 
-    private Answer ofParts(Transaction found) {
+    private Step<Wallets, Answer> ofParts(Transaction found) {
         if (!found.hasMoved() || found.legs().isEmpty()) {
-            return Answer.rejected(WalletRejection.TRANSFER_NOT_SETTLED);
+            return Plan.refuse(WalletRejection.TRANSFER_NOT_SETTLED);
         }
         if (!request.writes(Note.FORMAT)) {
-            return FormatFeature.TOO_NEW;
+            return Plan.refuse(FormatFeature.TOO_NEW);
         }
         Optional<Long> leg = request.find(WalletFields.LEG);
         Optional<String> to = request.find(WalletFields.PAID);
@@ -148,31 +146,31 @@ final class ReversalDraft {
     }
 
     /** A missing amount becomes 0, which the paying partition replaces with the whole remainder. */
-    private Answer single(Transfer transfer, Currency money, Note.Original reversed, Function<Transfer, Route> router) {
+    private Step<Wallets, Answer> single(
+            Transfer transfer, Currency money, Note.Original reversed, Function<Transfer, Route> router) {
         Read<Long> units = amount.map(text -> Amounts.positive(WalletFields.PART.name(), text, money))
                 .orElse(Read.good(0L));
         if (units instanceof Read.Bad<Long> bad) {
-            return bad.why();
+            return Plan.refuse(bad.why());
         }
         Transfer reversal = back(
                 transfer,
                 ((Read.Good<Long>) units).value(),
                 Note.ofTransfer(request, List.of()).reversing(Optional.of(reversed)));
-        intent = Optional.of(GuardedRequest.of(
+        return Plan.submit(GuardedRequest.of(
                 Catalog.of(request),
                 reversal,
                 new Verb.Intent<>(
                         router.apply(reversal),
                         new NotedTransfer(reversal),
                         partition -> new TransferAcross(reversal, partition, true))));
-        return DRAFTED;
     }
 
     /**
      * Reverses what is left of each leg, the last leg first, so that each account has what it gives
      * back. If nothing is left, the whole amounts are asked for, and refused under the id.
      */
-    private Answer group(Transaction found, List<Transaction.Part> parts) {
+    private Step<Wallets, Answer> group(Transaction found, List<Transaction.Part> parts) {
         boolean isAnyLeft = parts.stream().anyMatch(part -> part.restBefore(id) > 0);
         List<Transfer> legs = new ArrayList<>();
         for (int i = parts.size() - 1; i >= 0; i--) {
@@ -183,17 +181,16 @@ final class ReversalDraft {
                 legs.add(back(part.transfer(), units, note.reversing(Optional.of(reversed(found, part)))));
             }
         }
-        intent = Optional.of(new GroupIntent(
+        return Plan.submit(new GroupIntent(
                         Catalog.of(request), id, legs.stream().map(this::route).toList(), true)
                 .ofTransfers(legs));
-        return DRAFTED;
     }
 
     private Transfer back(Transfer transfer, long units, Note note) {
         return new Transfer(id, tenant, transfer.to(), transfer.from(), units, transfer.currency(), note);
     }
 
-    private static Answer invalid(Field<?> field, String detail) {
-        return new Malformed(FieldType.INVALID_FIELD, field.name(), detail);
+    private static Step<Wallets, Answer> invalid(Field<?> field, String detail) {
+        return Plan.refuse(new Malformed(FieldType.INVALID_FIELD, field.name(), detail));
     }
 }

@@ -2,7 +2,6 @@ package io.windlass.features.wallet.api;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.accounts.AccountCommand;
-import io.windlass.features.wallet.history.PartitionParts;
 import io.windlass.features.wallet.history.StripedAccount;
 import io.windlass.features.wallet.ledger.AccountState;
 import io.windlass.features.wallet.ledger.Catalog;
@@ -12,7 +11,6 @@ import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
-import io.windlass.kernel.effect.Retry;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
@@ -55,26 +53,24 @@ final class StripedChange implements Plan<Wallets> {
         StripedChange change = new StripedChange(request, ifVersion, action);
         Optional<String> tags = request.find(Preconditions.IF_MATCH).filter(any -> !any.equals("*"));
         if (tags.isEmpty()) {
-            return count -> new Execute<>(change.intent(), Done::new);
+            return count -> Plan.submit(change.intent());
         }
         // The version of the document with the tag detects a change between the two steps.
-        long[] version = {ifVersion};
-        StripedAccount check = new StripedAccount(change.name, account -> {
-            version[0] = account.sum().version();
+        return count -> StripedAccount.read(change.name, count).then(account -> {
+            long version = account.sum().version();
             boolean isSame = Preconditions.hold(tags.get(), account.document())
-                    && (ifVersion == AccountCommand.ANY_VERSION || ifVersion == version[0]);
-            return isSame ? PartitionParts.KEPT : CHANGED;
+                    && (ifVersion == AccountCommand.ANY_VERSION || ifVersion == version);
+            return isSame
+                    ? Plan.submit(new StripedChange(request, version, action).intent())
+                            .recover(StripedChange::asPrecondition)
+                    : Plan.refuse(CHANGED);
         });
-        return count -> new Query<>(
-                check,
-                Plan.ifAccepted(() -> new Execute<>(
-                        new StripedChange(request, version[0], action).intent(), StripedChange::asPrecondition)));
     }
 
-    private static Step<Wallets> asPrecondition(Answer answer) {
+    private static Step<Wallets, Answer> asPrecondition(Answer answer) {
         boolean isChanged = answer instanceof Rejected rejected
                 && rejected.rejection().number() == WalletRejection.VERSION_MISMATCH.number();
-        return new Done<>(isChanged ? CHANGED : answer);
+        return Plan.done(isChanged ? CHANGED : answer);
     }
 
     private Verb.Intent<Wallets> intent() {
@@ -86,33 +82,25 @@ final class StripedChange implements Plan<Wallets> {
     }
 
     @Override
-    public Step<Wallets> begin(int partitions) {
-        return precondition()
-                .<Step<Wallets>>map(check -> new Query<>(check, Plan.ifAccepted(this::submit)))
-                .orElseGet(this::submit);
-    }
-
-    private Step<Wallets> submit() {
-        return new Execute<>(
-                new Verb.Intent<>(route(), command),
-                isStriped ? Plan.ifAccepted(() -> whenAlike(name, this::changed)) : Done::new);
-    }
-
-    /** Reads an account until all its stripes have the newest change, then answers. */
-    static Step<Wallets> whenAlike(Id128 name, Function<StripedAccount, Answer> answer) {
-        return new Query<>(
-                new StripedAccount(name, account -> account.isAlike() ? answer.apply(account) : Unavailable.UNDER_WAY),
-                read -> read instanceof Unavailable
-                        ? new Retry<>(() -> whenAlike(name, answer), Unavailable.UNDER_WAY)
-                        : new Done<>(read));
-    }
-
-    private Optional<Verb.Asking<Wallets>> precondition() {
+    public Step<Wallets, Answer> begin(int partitions) {
         if (!isStriped) {
-            return Optional.of(new Verb.Inquiry<>(route(), new CheckUnstriped(name).asQuestion()));
+            return Plan.find(route(), new CheckUnstriped(name)).then(() -> Plan.submit(route(), command));
         }
         boolean hasCondition = closes() || target.ifVersion() != AccountCommand.ANY_VERSION;
-        return hasCondition ? Optional.of(new StripedAccount(name, this::check)) : Optional.empty();
+        Step<Wallets, Answer> checked =
+                hasCondition ? StripedAccount.read(name, partitions).map(this::check) : Plan.done(Plan.OK);
+        return checked.then(() -> Plan.submit(route(), command))
+                .then(() -> whenAlike(name, partitions))
+                .map(this::changed);
+    }
+
+    /** Reads an account until all its stripes have the newest change. */
+    static Step<Wallets, StripedAccount> whenAlike(Id128 name, int partitions) {
+        Step<Wallets, StripedAccount> again = Plan.retry(() -> whenAlike(name, partitions), Unavailable.UNDER_WAY);
+        return StripedAccount.read(name, partitions)
+                .then(
+                        account -> account.isAlike() ? Plan.done(account) : again,
+                        why -> why instanceof Unavailable ? again : Plan.refuse(why));
     }
 
     /** Finds out whether the edge is behind, and the account striped after all. */
@@ -137,7 +125,7 @@ final class StripedChange implements Plan<Wallets> {
                         && account.home().state() == AccountState.OPEN
                         && !account.sum().isEmpty()
                 ? Answer.rejected(WalletRejection.ACCOUNT_NOT_EMPTY)
-                : PartitionParts.KEPT;
+                : Plan.OK;
     }
 
     private boolean closes() {

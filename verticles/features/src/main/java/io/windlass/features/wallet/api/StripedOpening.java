@@ -18,7 +18,6 @@ import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Opens an account with stripes; the answer waits until every partition has its stripe.
@@ -41,27 +40,24 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
 
     /** Until an upgrade has raised the format, the account is opened without stripes. */
     @Override
-    public Step<Wallets> begin(int partitions) {
-        return submit(
-                new StripingCommand.OpenStriped(opening, first, partitions),
-                answer -> answer.equals(FormatFeature.TOO_NEW) ? submit(opening, this::decided) : decided(answer));
+    public Step<Wallets, Answer> begin(int partitions) {
+        return submit(new StripingCommand.OpenStriped(opening, first, partitions))
+                .recover(why -> why.equals(FormatFeature.TOO_NEW) ? submit(opening) : Plan.refuse(why))
+                .then(opened -> decided((Answer.Accepted) opened, partitions));
     }
 
-    private Step<Wallets> submit(Command<Wallets> command, Function<Answer, Step<Wallets>> then) {
-        return new Execute<>(new Verb.Intent<>(Route.of(opening.tenant(), opening.accountId()), command), then);
+    private Step<Wallets, Answer> submit(Command<Wallets> command) {
+        return Plan.submit(Route.of(opening.tenant(), opening.accountId()), command);
     }
 
-    private Step<Wallets> decided(Answer answer) {
-        if (!(answer instanceof Answer.Accepted accepted)) {
-            return new Done<>(answer);
-        }
+    private Step<Wallets, Answer> decided(Answer.Accepted accepted, int partitions) {
         Id128 name = Wallets.name(opening.tenant(), opening.accountId());
-        Step<Wallets> alike =
-                StripedChange.whenAlike(name, account -> new Answer.Accepted(accepted.success(), account.document()));
+        Step<Wallets, Answer> alike = StripedChange.whenAlike(name, partitions)
+                .map(account -> new Answer.Accepted(accepted.success(), account.document()));
         // Without the mark, which format 2 refuses, ids of the account are looked for in all
         // partitions.
         return accepted.success() == Answer.Success.CREATED
-                ? submit(new ClaimIds(List.of(IdClaim.complete(name))), any -> alike)
+                ? submit(new ClaimIds(List.of(IdClaim.complete(name)))).transform(any -> alike)
                 : alike;
     }
 }

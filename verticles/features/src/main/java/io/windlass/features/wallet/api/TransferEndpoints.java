@@ -113,7 +113,7 @@ final class TransferEndpoints {
                             WalletFields.LEG,
                             WalletFields.CAPTURED),
                     Optional.of(WalletFields.REVERSAL_ID),
-                    new Verb.Prepare<>(
+                    new Verb.Run<>(
                             WalletResults.TRANSFER,
                             List.of(Answer.Success.DONE, Answer.Success.PENDING),
                             ReversalDraft::read)));

@@ -6,14 +6,13 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
-import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.TreeMap;
  * Lists accounts in the order in which they were opened, one partition after the other. That order
  * never changes, so neither does the meaning of a cursor.
  */
-public final class AccountList implements Verb.Gathering<Wallets> {
+public final class AccountList implements Plan<Wallets> {
     /** The maximum number of accounts scanned per step, to avoid stalling the partition. */
     private static final int LOOKED_AT = 5_000;
 
@@ -32,42 +31,40 @@ public final class AccountList implements Verb.Gathering<Wallets> {
     private final int tenant;
     private final String prefix;
     private final int limit;
+    private final long cursor;
     private final List<Document> found = new ArrayList<>();
 
     /** The striped accounts of the page by their index; a last round reads their stripes. */
-    private final Map<Integer, StripedAccount> striped = new HashMap<>();
-
-    private boolean readsStripes;
-    private boolean isFirstRound = true;
-    private int partitions;
-    private int partition;
-    private long number;
-    private boolean isFull;
+    private final Map<Integer, Id128> striped = new TreeMap<>();
 
     /** The list that a request asks for. */
     public AccountList(Request request) {
-        long cursor = request.find(HistoryFields.ACCOUNTS_CURSOR).orElse(1L);
+        this.cursor = request.find(HistoryFields.ACCOUNTS_CURSOR).orElse(1L);
         this.tenant = request.tenant();
         this.prefix = request.find(HistoryFields.PREFIX).orElse("");
         this.limit = HistoryFields.limit(request);
-        this.partition = (int) (cursor >>> NUMBER_BITS);
-        this.number = Math.max(1, cursor & (1L << NUMBER_BITS) - 1);
     }
 
     @Override
-    public boolean asks(int index, int count) {
-        return isFirstRound || readsStripes || (index == partition && !isFull);
+    public Step<Wallets, Answer> begin(int partitions) {
+        return read((int) (cursor >>> NUMBER_BITS), cursor & (1L << NUMBER_BITS) - 1, partitions)
+                .then(next -> StripedAccount.readAll(List.copyOf(striped.values()), partitions)
+                        .map(sums -> page(sums.iterator(), next)));
     }
 
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        partitions = Math.max(partitions, index + 1);
-        if (readsStripes) {
-            return StripedAccount.readAll(List.copyOf(striped.values()));
+    /** Fills the page; the result is the cursor of the next one. */
+    private Step<Wallets, Optional<String>> read(int partition, long number, int partitions) {
+        if (partition >= partitions) {
+            return Plan.done(Optional.empty());
         }
-        return index == partition && !isFull
-                ? new Look(tenant, prefix, number, limit - found.size()).into(this::keep)
-                : new Lookup.NoRows<Wallets>().asQuestion();
+        return Plan.read(Route.at(partition), new Look(tenant, prefix, Math.max(1, number), limit - found.size()))
+                .then(part -> {
+                    part.striped.forEach((index, name) -> striped.put(found.size() + index, name));
+                    found.addAll(part.accounts);
+                    return part.isFull
+                            ? Plan.done(Optional.of(Long.toString((long) partition << NUMBER_BITS | part.next)))
+                            : read(part.next == 0 ? partition + 1 : partition, part.next, partitions);
+                });
     }
 
     /**
@@ -107,32 +104,11 @@ public final class AccountList implements Verb.Gathering<Wallets> {
         }
     }
 
-    private void keep(Part part) {
-        part.striped.forEach((index, name) ->
-                striped.put(found.size() + index, new StripedAccount(name, any -> PartitionParts.KEPT)));
-        found.addAll(part.accounts);
-        isFull = part.isFull;
-        partition += part.next == 0 ? 1 : 0;
-        number = Math.max(1, part.next);
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        isFirstRound = false;
-        if (!isFull && partition < partitions) {
-            return Optional.empty();
-        }
-        if (!striped.isEmpty() && !readsStripes) {
-            readsStripes = true;
-            return Optional.empty();
-        }
-        striped.forEach((index, account) -> found.set(index, account.document()));
-        List<Document> accounts = List.copyOf(found);
-        Optional<String> next =
-                isFull ? Optional.of(Long.toString((long) partition << NUMBER_BITS | number)) : Optional.empty();
-        return Optional.of(Answer.done(out -> {
-            out.list("accounts", accounts);
+    private Answer page(Iterator<StripedAccount> sums, Optional<String> next) {
+        striped.keySet().forEach(index -> found.set(index, sums.next().document()));
+        return Answer.done(out -> {
+            out.list("accounts", found);
             WalletDocuments.textOrNull(out, "next_cursor", next);
-        }));
+        });
     }
 }

@@ -7,8 +7,7 @@ import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -25,12 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads the balances of many accounts at one cut through all partitions. */
-public final class BalancesQuery implements Verb.Gathering<Wallets> {
-    private final int tenant;
-    private final List<String> accountIds;
-    private final Optional<PastCut> cut;
-    private final PartitionParts<Part> parts = new PartitionParts<>();
+/** Reads the balances of many accounts at one cut through all partitions; without one, the newest. */
+public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Plan<Wallets> {
 
     /**
      * The result of one partition.
@@ -42,22 +37,9 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
     private record Part(
             int partition, long sequence, Map<String, StripeSum> balances, Map<Currency, BigInteger> transit) {}
 
-    /** {@code cut} is empty for the newest events. */
-    public BalancesQuery(int tenant, List<String> accountIds, Optional<PastCut> cut) {
-        this.tenant = tenant;
-        this.accountIds = accountIds;
-        this.cut = cut;
-    }
-
     @Override
-    public boolean isJoined() {
-        return true;
-    }
-
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        PartitionParts.Place<Part> own = parts.place();
-        return new Look(tenant, accountIds, cut).into(part -> own.keep(part.partition, part));
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new Look(tenant, accountIds, cut)).map(this::answer);
     }
 
     private record Look(int tenant, List<String> accountIds, Optional<PastCut> cut) implements Lookup<Wallets, Part> {
@@ -133,15 +115,14 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
         }
     }
 
-    @Override
-    public Optional<Answer> answer() {
+    private Answer answer(List<Part> parts) {
         EventCut reached = EventCut.BEGINNING;
         Map<String, StripeSum> all = new HashMap<>();
         SortedMap<Currency, BigInteger> transit = new TreeMap<>(Comparator.comparingInt(Currency::number));
-        for (Map.Entry<Integer, Part> part : parts.all().entrySet()) {
-            reached = reached.with(part.getKey(), part.getValue().sequence);
-            part.getValue().balances.forEach((id, sum) -> all.merge(id, sum, StripeSum::plus));
-            part.getValue().transit.forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
+        for (Part part : parts) {
+            reached = reached.with(part.partition(), part.sequence);
+            part.balances.forEach((id, sum) -> all.merge(id, sum, StripeSum::plus));
+            part.transit.forEach((money, sum) -> transit.merge(money, sum, BigInteger::add));
         }
         List<String> positions = reached.positions();
         List<Document> inTransit = transit.entrySet().stream()
@@ -156,11 +137,11 @@ public final class BalancesQuery implements Verb.Gathering<Wallets> {
                 accountIds.stream().map(all::get).filter(Objects::nonNull).toList();
         List<String> missing =
                 accountIds.stream().filter(id -> !all.containsKey(id)).toList();
-        return Optional.of(Answer.done(out -> {
+        return Answer.done(out -> {
             out.texts("cut", positions);
             out.list("balances", balances);
             out.texts("missing", missing);
             out.list("in_transit", inTransit);
-        }));
+        });
     }
 }

@@ -7,8 +7,8 @@ import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.rule.CommandId;
@@ -16,7 +16,6 @@ import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
@@ -26,14 +25,13 @@ import java.util.function.IntPredicate;
  * <p>Each partition keeps the order of its events. The first page fixes the end of the listing;
  * later events need a new query.
  */
-public final class EventPage implements Verb.Gathering<Wallets> {
+public final class EventPage implements Plan<Wallets> {
 
     private final int tenant;
     private EventCursor place;
     private final int limit;
     private final Form form;
     private final List<Document> page = new ArrayList<>();
-    private PartitionParts<Part> parts = new PartitionParts<>();
     private int rounds;
 
     /**
@@ -74,7 +72,7 @@ public final class EventPage implements Verb.Gathering<Wallets> {
             return Search.ALL;
         }
 
-        /** See {@link Verb.Gathering#filter}. */
+        /** See {@link Verb.Asking#filter}. */
         default Optional<EventFilter<Wallets>> filter(int tenant) {
             return Optional.empty();
         }
@@ -93,19 +91,13 @@ public final class EventPage implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public boolean isJoined() {
-        return true;
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new EventScan(tenant, place, limit, form))
+                .then(parts -> add(parts, partitions));
     }
 
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        PartitionParts.Place<Part> own = parts.place();
-        return new EventScan(tenant, place, limit, form).into(part -> own.keep(part.partition(), part));
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        List<Placed> all = inOrder();
+    private Step<Wallets, Answer> add(List<Part> parts, int partitions) {
+        List<Placed> all = inOrder(parts);
         int room = limit - page.size();
         EventCut cut = place.after().orElse(EventCut.BEGINNING);
         for (Placed placed : all.subList(0, Math.min(room, all.size()))) {
@@ -116,17 +108,16 @@ public final class EventPage implements Verb.Gathering<Wallets> {
             page.add(placed.row().shown(cut));
         }
         EventCut end = EventCut.BEGINNING;
-        for (Map.Entry<Integer, Part> part : parts.all().entrySet()) {
+        for (Part part : parts) {
             if (all.size() <= room) {
-                cut = cut.with(part.getKey(), part.getValue().next() - 1);
+                cut = cut.with(part.partition(), part.next() - 1);
             }
-            end = end.with(part.getKey(), part.getValue().end());
+            end = end.with(part.partition(), part.end());
         }
         place = new EventCursor(cut, Optional.of(end));
-        parts = new PartitionParts<>();
         return page.size() < limit && ++rounds < form.search().rounds && hasMore(cut, end)
-                ? Optional.empty()
-                : Optional.of(Answer.done(document(List.copyOf(page), cut, end)));
+                ? begin(partitions)
+                : Plan.done(Answer.done(document(List.copyOf(page), cut, end)));
     }
 
     private static boolean hasMore(EventCut cut, EventCut end) {
@@ -134,8 +125,8 @@ public final class EventPage implements Verb.Gathering<Wallets> {
     }
 
     /** Merges the rows by time, keeping each partition's log order. */
-    private List<Placed> inOrder() {
-        return parts.all().values().stream()
+    private static List<Placed> inOrder(List<Part> parts) {
+        return parts.stream()
                 .flatMap(part -> part.rows().stream())
                 .sorted(Comparator.comparingLong((Placed row) -> row.moment().timeNanos())
                         .thenComparingInt(row -> row.moment().partition())

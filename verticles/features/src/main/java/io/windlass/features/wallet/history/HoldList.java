@@ -7,9 +7,8 @@ import io.windlass.features.wallet.holds.Holds;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * A page of the open holds, by their {@link Hold.Id#order}, which is the cursor. Used for one
  * request.
  */
-public final class HoldList implements Verb.Gathering<Wallets> {
+public final class HoldList implements Plan<Wallets> {
     /** The holds read per round and partition; those of other tenants count too. */
     private static final int LOOKED_AT = 1_200;
 
@@ -51,15 +50,11 @@ public final class HoldList implements Verb.Gathering<Wallets> {
                 request.find(HistoryFields.HOLDS_CURSOR)
                         .map(text -> Long.parseLong(text, 16))
                         .orElse(0L));
-        this.reached = last;
     }
 
     @Override
-    public BoundLookup<Wallets> question(int index) {
-        return new Look(tenant, account, next, last).into(part -> {
-            reached = Math.min(reached, part.reached);
-            found.addAll(part.holds);
-        });
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new Look(tenant, account, next, last)).then(parts -> add(parts, partitions));
     }
 
     private record Part(List<HoldDocument> holds, long reached) {}
@@ -86,8 +81,9 @@ public final class HoldList implements Verb.Gathering<Wallets> {
         return hold.hold().id().order();
     }
 
-    @Override
-    public Optional<Answer> answer() {
+    private Step<Wallets, Answer> add(List<Part> parts, int partitions) {
+        reached = parts.stream().mapToLong(Part::reached).min().orElseThrow();
+        parts.forEach(part -> found.addAll(part.holds));
         found.removeIf(hold -> order(hold) > reached);
         found.sort(Comparator.comparingLong(HoldList::order));
         if (found.size() > limit) {
@@ -96,12 +92,11 @@ public final class HoldList implements Verb.Gathering<Wallets> {
             found.removeIf(hold -> order(hold) > reached);
         } else if (reached < last && found.size() < limit && ++rounds < ROUNDS_MAX) {
             next = reached + 1;
-            reached = last;
-            return Optional.empty();
+            return begin(partitions);
         }
         List<HoldDocument> holds = List.copyOf(found);
         Optional<String> cursor = reached < last ? Optional.of(Long.toHexString(reached + 1)) : Optional.empty();
-        return Optional.of(Answer.done(out -> {
+        return Plan.done(Answer.done(out -> {
             out.list("holds", holds);
             WalletDocuments.textOrNull(out, "next_cursor", cursor);
         }));

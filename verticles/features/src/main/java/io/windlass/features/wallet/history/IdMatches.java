@@ -5,8 +5,9 @@ import io.windlass.features.wallet.ledger.IdClaim;
 import io.windlass.features.wallet.ledger.IdsClaimed;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Event;
@@ -15,9 +16,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,15 +57,24 @@ final class IdMatches<T> {
                 new Sought<>(wanted.payer(), wanted.isStriped(), wanted.id().value(), wanted.to(), single, readsLegs);
     }
 
-    BoundLookup<Wallets> byId(Id128 scope, int index) {
-        return new ById<>(sought, scope).into(part -> add(part, index));
+    Step<Wallets, List<Match<T>>> byId(Id128 scope, IntStream indexes) {
+        return read(indexes, new ById<>(sought, scope));
     }
 
-    BoundLookup<Wallets> byClaim(IdClaim claim, int index) {
-        return new ByClaim<>(sought, claim).into(part -> add(part, index));
+    Step<Wallets, List<Match<T>>> byClaim(IdClaim claim) {
+        return read(IntStream.of(claim.partition() - first), new ByClaim<>(sought, claim));
     }
 
-    private void add(Part<T> part, int index) {
+    private Step<Wallets, List<Match<T>>> read(IntStream indexes, Lookup<Wallets, Part<T>> lookup) {
+        Map<Integer, Lookup<Wallets, Part<T>>> lookups = new TreeMap<>();
+        indexes.forEach(index -> lookups.put(index, lookup));
+        return Plan.readEach(lookups).map(parts -> {
+            parts.forEach(this::add);
+            return matches;
+        });
+    }
+
+    private void add(int index, Part<T> part) {
         first = part.partition - index;
         part.match.ifPresent(matches::add);
         part.claim.ifPresent(claims::addFirst);
@@ -72,10 +85,6 @@ final class IdMatches<T> {
     /** The number of the group's lowest partition, once any has answered. */
     int first() {
         return first;
-    }
-
-    List<Match<T>> all() {
-        return matches;
     }
 
     /**

@@ -5,10 +5,9 @@ import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Lookup;
@@ -17,71 +16,53 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
  * The trial balance at a moment of the past. Each account gives the balance that its last event
- * before that moment has stored. A round does a bounded part of that in each partition. Used for
- * one request.
+ * before that moment has stored. A round does a bounded part of that in each partition.
  */
-public final class PastTrialBalance implements Verb.Gathering<Wallets> {
+public record PastTrialBalance(int tenant, PastCut past) implements Plan<Wallets> {
     private static final int ACCOUNTS_MAX = 500;
 
-    private final int tenant;
-    private final Read<Optional<PastCut>> read;
-
-    /** By the index of the partition. */
-    private final SortedMap<Integer, Walk> walks = new TreeMap<>();
-
-    private PastTrialBalance(int tenant, Read<Optional<PastCut>> read) {
-        this.tenant = tenant;
-        this.read = read;
-    }
-
     /** Empty if the request names no cut and no time. */
-    public static Optional<Verb.Gathering<Wallets>> of(Request request) {
+    public static Optional<Plan<Wallets>> of(Request request) {
         Read<Optional<PastCut>> read = PastCut.of(
                 request, request.find(HistoryFields.AT_CUT).map(EventCut::of), request.find(HistoryFields.AT_TIME));
-        return read instanceof Read.Good<Optional<PastCut>> good && good.value().isEmpty()
-                ? Optional.empty()
-                : Optional.of(new PastTrialBalance(request.tenant(), read));
-    }
-
-    private PastCut past() {
-        return ((Read.Good<Optional<PastCut>>) read).value().orElseThrow();
+        return read instanceof Read.Good<Optional<PastCut>> good
+                ? good.value().map(past -> new PastTrialBalance(request.tenant(), past))
+                : Optional.of(partitions -> Plan.refuse(((Read.Bad<?>) read).why()));
     }
 
     @Override
-    public BoundLookup<Wallets> question(int index) {
-        return read instanceof Read.Bad<?>
-                ? new Lookup.NoRows<Wallets>().asQuestion()
-                : new Step(tenant, past(), Optional.ofNullable(walks.get(index))).into(walk -> walks.put(index, walk));
+    public Plan.Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new Step(tenant, past, Optional.empty()))
+                .then(this::next);
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (read instanceof Read.Bad<?> bad) {
-            return Optional.of(bad.why());
-        }
+    private Plan.Step<Wallets, Answer> next(List<Walk> walks) {
         List<Integer> partitions =
-                walks.values().stream().map(walk -> walk.accounts.partition()).toList();
+                walks.stream().map(walk -> walk.accounts.partition()).toList();
         if (past().cut()
                 .filter(cut -> !partitions.equals(List.copyOf(cut.sequences().keySet())))
                 .isPresent()) {
-            return Optional.of(new Malformed(
+            return Plan.refuse(new Malformed(
                     Malformed.UNKNOWN_POSITION,
                     HistoryFields.AT_CUT.name(),
                     "cut may name only the partitions " + partitions));
         }
-        if (!walks.values().stream().allMatch(Walk::isDone)) {
-            return Optional.empty();
+        if (!walks.stream().allMatch(Walk::isDone)) {
+            return Plan.readEach(
+                            IntStream.range(0, walks.size()),
+                            index -> new Step(tenant, past, Optional.of(walks.get(index))))
+                    .then(this::next);
         }
-        return Optional.of(new TrialBalance(tenant)
-                .join(walks.values().stream().map(Walk::sums).toList()));
+        return Plan.done(
+                new TrialBalance(tenant).join(walks.stream().map(Walk::sums).toList()));
     }
 
     /**

@@ -8,44 +8,40 @@ import io.windlass.features.wallet.ledger.WalletAccount;
 import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.IntStream;
 
-/** Reads an account from one partition after the other. Used for one request. */
-public final class StripedAccount implements Verb.Gathering<Wallets> {
-    private final Id128 name;
-    private final Function<StripedAccount, Answer> then;
+/** An account with its stripes in all partitions. */
+public final class StripedAccount {
     private final List<StripeSum> parts = new ArrayList<>();
     private final List<Stripe> stripes = new ArrayList<>();
     private Optional<AccountDocument> home = Optional.empty();
     private boolean isClosing;
 
-    /** {@code then} makes the answer if the account exists. */
-    public StripedAccount(Id128 name, Function<StripedAccount, Answer> then) {
-        this.name = name;
-        this.then = then;
+    /** Reads an account, or refuses if it is missing. */
+    public static Step<Wallets, StripedAccount> read(Id128 name, int partitions) {
+        return readAll(List.of(name), partitions)
+                .then(all -> all.get(0).home.isPresent()
+                        ? Plan.done(all.get(0))
+                        : Plan.refuse(WalletRejection.ACCOUNT_NOT_FOUND));
     }
 
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        return readAll(List.of(this));
+    static Step<Wallets, List<StripedAccount>> readAll(List<Id128> names, int partitions) {
+        return Plan.readAll(partitions, new FindStripes(names))
+                .map(found -> IntStream.range(0, names.size())
+                        .mapToObj(index -> new StripedAccount(found, index))
+                        .toList());
     }
 
-    /** The question that adds the stripes of one partition to {@code accounts}. */
-    static BoundLookup<Wallets> readAll(List<StripedAccount> accounts) {
-        return new FindStripes(accounts.stream().map(account -> account.name).toList()).into(found -> {
-            for (int i = 0; i < found.size(); i++) {
-                found.get(i).ifPresent(accounts.get(i)::add);
-            }
-        });
+    private StripedAccount(List<List<Optional<Part>>> found, int index) {
+        found.forEach(ofPartition -> ofPartition.get(index).ifPresent(this::add));
     }
 
     /** An account in one partition; {@code home} is empty if it is a stripe away from home. */
@@ -78,11 +74,6 @@ public final class StripedAccount implements Verb.Gathering<Wallets> {
             home = part.home;
             isClosing = part.isClosing;
         }
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        return Optional.of(home.isPresent() ? then.apply(this) : Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
     }
 
     /** The state and the version of the home stripe. */

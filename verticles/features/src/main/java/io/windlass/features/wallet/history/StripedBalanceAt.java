@@ -8,12 +8,10 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.answer.Rejected;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -23,40 +21,35 @@ import java.util.stream.Stream;
 
 /**
  * Reads the past balance of a striped account: each stripe at the same time. A position stands for
- * the time of its event, which a first round looks up. Used for one request.
+ * the time of its event, which a first round looks up.
+ *
+ * @param then empty for the newest events
+ * @param explains whether the answer has the last event
  */
-public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
-    private final int tenant;
-    private final String accountId;
-    private final Optional<PastMoment> then;
-    private final boolean explains;
-    private final List<Part> parts = new ArrayList<>();
-    private Optional<PastMoment> time;
-    private boolean seeksTime;
-    private Answer missing = Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
+public record StripedBalanceAt(int tenant, String accountId, Optional<PastMoment> then, boolean explains)
+        implements Plan<Wallets> {
 
     /** A stripe with its newest event at that time, and the moments of its last two events. */
     private record Part(StripeSum sum, StatementRow.Line event, Moment last, Optional<Moment> earlier) {}
 
-    /** {@code then} is empty for the newest events; {@code explains} adds the last event. */
-    public StripedBalanceAt(int tenant, String accountId, Optional<PastMoment> then, boolean explains) {
-        this.tenant = tenant;
-        this.accountId = accountId;
-        this.then = then;
-        this.explains = explains;
-        this.time = then.filter(moment -> moment.partition() == 0);
-        this.seeksTime = then.isPresent() && time.isEmpty();
+    @Override
+    public Step<Wallets, Answer> begin(int partitions) {
+        return time(partitions)
+                .then(time -> Plan.readAll(partitions, new ReadStripe(tenant, accountId, then, time)))
+                .map(this::answer);
     }
 
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        if (seeksTime) {
-            return new SeekTime(then.orElseThrow()).into(nanos -> time = Optional.of(new PastMoment(0, nanos, nanos)));
+    private Step<Wallets, Optional<PastMoment>> time(int partitions) {
+        if (then.isEmpty() || then.get().partition() == 0) {
+            return Plan.done(then);
         }
-        return new ReadStripe(tenant, accountId, then, time).into(found -> {
-            found.part.ifPresent(parts::add);
-            missing = found.missing.orElse(missing);
-        });
+        return Plan.readAll(partitions, new SeekTime(then.get()))
+                .then(nanos -> nanos.isEmpty()
+                        ? Plan.refuse(new Malformed(
+                                Malformed.UNKNOWN_POSITION,
+                                HistoryFields.AT_POSITION.name(),
+                                "the wallet has no event at at_position"))
+                        : Plan.done(Optional.of(new PastMoment(0, nanos.get(0), nanos.get(0)))));
     }
 
     private record SeekTime(PastMoment position) implements Lookup<Wallets, Long> {
@@ -112,25 +105,16 @@ public final class StripedBalanceAt implements Verb.Gathering<Wallets> {
         }
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (seeksTime) {
-            seeksTime = false;
-            return time.isPresent()
-                    ? Optional.empty()
-                    : Optional.of(new Malformed(
-                            Malformed.UNKNOWN_POSITION,
-                            HistoryFields.AT_POSITION.name(),
-                            "the wallet has no event at at_position"));
-        }
-        return Optional.of(parts.stream()
+    private Answer answer(List<Told> stripes) {
+        List<Part> parts = stripes.stream().flatMap(one -> one.part.stream()).toList();
+        return parts.stream()
                 .map(Part::sum)
                 .reduce(StripeSum::plus)
-                .map(sum -> Answer.done(explains ? explanation(sum) : sum))
-                .orElse(missing));
+                .map(sum -> Answer.done(explains ? explanation(sum, parts) : sum))
+                .orElseGet(() -> stripes.get(stripes.size() - 1).missing.orElseThrow());
     }
 
-    private Document explanation(StripeSum sum) {
+    private static Document explanation(StripeSum sum, List<Part> parts) {
         Part newest = Collections.max(parts, Comparator.comparing(Part::last, StripedStatement.ORDER));
         Optional<String> previous = Stream.concat(parts.stream().map(Part::last), newest.earlier.stream())
                 .filter(moment -> !moment.equals(newest.last))

@@ -9,10 +9,10 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import java.util.Optional;
  * <p>Its {@link StatementCursor} names the last event that earlier pages have shown in full: {@code
  * until} is the time, {@code next} the partition and the sequence.
  */
-public final class StripedStatement implements Verb.Gathering<Wallets> {
+public final class StripedStatement implements Plan<Wallets> {
     /** The order of events of several partitions. */
     static final Comparator<Moment> ORDER = Comparator.comparingLong(Moment::timeNanos)
             .thenComparingInt(Moment::partition)
@@ -55,8 +55,8 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
     }
 
     @Override
-    public BoundLookup<Wallets> question(int index) {
-        return new StripeEvents(account, place, limit).into(this::add);
+    public Step<Wallets, Answer> begin(int partitions) {
+        return Plan.readAll(partitions, new StripeEvents(account, place, limit)).map(this::answer);
     }
 
     private void add(StripeEvents.Part part) {
@@ -69,21 +69,21 @@ public final class StripedStatement implements Verb.Gathering<Wallets> {
         rows.addAll(part.rows());
     }
 
-    @Override
-    public Optional<Answer> answer() {
+    private Answer answer(List<StripeEvents.Part> parts) {
+        parts.forEach(this::add);
         if (openedNanos >= place.toNanos()) {
-            return Optional.of(Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND));
+            return Answer.rejected(WalletRejection.ACCOUNT_NOT_FOUND);
         }
         List<Document> page = new ArrayList<>();
         Optional<String> next = merge(page).map(StatementCursor::text);
         Document first = balance(opening, Math.max(place.fromNanos(), openedNanos));
         Document last = balance(closing, endNanos());
-        return Optional.of(Answer.done(out -> {
+        return Answer.done(out -> {
             out.object("opening", first);
             out.list("rows", page);
             out.object("closing", last);
             WalletDocuments.textOrNull(out, "next_cursor", next);
-        }));
+        });
     }
 
     /** Fills the page; returns where the next one begins. */

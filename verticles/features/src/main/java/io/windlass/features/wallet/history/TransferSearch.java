@@ -6,10 +6,9 @@ import io.windlass.features.wallet.ledger.Reversal;
 import io.windlass.features.wallet.ledger.TransferEvent;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.query.RowLookup;
@@ -18,11 +17,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntFunction;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds what a transaction id of a payer leads to. Used for one request, in rounds:
@@ -34,11 +32,11 @@ import java.util.function.Supplier;
  *  4  of a capture or a group, the reversals in all partitions
  * </pre>
  */
-public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
+public final class TransferSearch<T> implements Plan<Wallets> {
     private final IdMatches<T> matches;
-    private final Function<T, Answer> single;
-    private final Optional<Function<Transaction, Answer>> whole;
-    private Round round;
+    private final Function<T, Step<Wallets, Answer>> single;
+    private final Optional<Function<Transaction, Step<Wallets, Answer>>> whole;
+    private final WantedPayment wanted;
 
     /**
      * Reads the event of a single transfer, on the loop of its partition; a record of plain data.
@@ -47,86 +45,65 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
         T read(TransferEvent event, Wallets state, Moment moment);
     }
 
-    /** A round; {@code then} is empty after it has begun another one. */
-    private record Round(
-            BiPredicate<Integer, Integer> asks,
-            IntFunction<BoundLookup<Wallets>> question,
-            Supplier<Optional<Answer>> then) {}
-
     /** {@code whole} answers for captures and groups; without it {@code reader} gets groups too. */
     public TransferSearch(
             WantedPayment wanted,
             Reader<T> reader,
-            Function<T, Answer> single,
-            Optional<Function<Transaction, Answer>> whole) {
+            Function<T, Step<Wallets, Answer>> single,
+            Optional<Function<Transaction, Step<Wallets, Answer>>> whole) {
         this.single = single;
         this.whole = whole;
         this.matches = new IdMatches<>(wanted, reader, whole.isPresent());
-        this.round = new Round(wanted::mayBeIn, index -> matches.byId(wanted.scope(), index), this::found);
+        this.wanted = wanted;
     }
 
     /** The search of a request with {@link WantedPayment#FIELDS}. */
     public static TransferSearch<Answer> of(
             Request request, Reader<Answer> single, Optional<Function<Transaction, Answer>> whole) {
-        return new TransferSearch<>(WantedPayment.of(request), single, answer -> answer, whole);
+        return new TransferSearch<>(
+                WantedPayment.of(request), single, Plan::done, whole.map(shown -> shown.andThen(Plan::done)));
     }
 
     @Override
-    public boolean asks(int index, int partitions) {
-        return round.asks.test(index, partitions);
+    public Step<Wallets, Answer> begin(int partitions) {
+        return matches.byId(
+                        wanted.scope(),
+                        IntStream.range(0, partitions).filter(index -> wanted.mayBeIn(index, partitions)))
+                .then(all -> found(all, partitions));
     }
 
-    @Override
-    public BoundLookup<Wallets> question(int index) {
-        return round.question.apply(index);
-    }
-
-    @Override
-    public Optional<Answer> answer() {
-        return round.then.get();
-    }
-
-    private Optional<Answer> next(Round next) {
-        round = next;
-        return Optional.empty();
-    }
-
-    private Optional<Answer> found() {
-        List<IdMatches.Match<T>> all = matches.all();
+    private Step<Wallets, Answer> found(List<IdMatches.Match<T>> all, int partitions) {
         List<IdMatches.Match<T>> moved =
                 all.stream().filter(IdMatches.Match::hasMoved).toList();
         if (moved.size() > 1) {
-            return Optional.of(WantedPayment.SEVERAL_RECEIVERS);
+            return Plan.refuse(WantedPayment.SEVERAL_RECEIVERS);
         }
         if (!all.isEmpty()) {
             IdMatches.Match<T> match = moved.isEmpty() ? all.get(0) : moved.get(0);
             return match.transaction().isEmpty()
-                    ? match.single().map(single)
-                    : readLegs(match.transaction().get());
+                    ? single.apply(match.single().orElseThrow())
+                    : readLegs(match.transaction().get(), partitions).then(whole.orElseThrow());
         }
         Optional<IdClaim> claim = matches.takeClaim();
         if (claim.isEmpty()) {
-            return Optional.of(WantedPayment.NOT_FOUND);
+            return Plan.refuse(WantedPayment.NOT_FOUND);
         }
         if (matches.isAmbiguous(claim.get())) {
-            return Optional.of(WantedPayment.SEVERAL_HOLDS);
+            return Plan.refuse(WantedPayment.SEVERAL_HOLDS);
         }
-        return next(new Round(
-                (index, partitions) -> matches.first() + index == claim.get().partition(),
-                index -> matches.byClaim(claim.get(), index),
-                this::found));
+        return matches.byClaim(claim.get()).then(more -> found(more, partitions));
     }
 
-    private Optional<Answer> readLegs(Transaction found) {
+    private Step<Wallets, Transaction> readLegs(Transaction found, int partitions) {
         if (!found.hasMoved()) {
-            return Optional.of(whole.orElseThrow().apply(found));
+            return Plan.done(found);
         }
-        List<Transaction.Part> legs = new ArrayList<>(found.legs());
-        return next(new Round(
-                (index, partitions) ->
-                        found.confirms().stream().anyMatch(at -> at.partition() == matches.first() + index),
-                index -> new ReadLegs(found.confirms()).into(legs::addAll),
-                () -> readReversals(found.with(legs))));
+        IntStream indexes = found.confirms().stream().mapToInt(at -> at.partition() - matches.first());
+        return Plan.readEach(indexes, index -> new ReadLegs(found.confirms()))
+                .map(parts -> Stream.concat(
+                                found.legs().stream(), parts.stream().flatMap(List::stream))
+                        .toList())
+                .then(legs -> readReversals(found.with(legs), partitions));
     }
 
     private record ReadLegs(List<Moment> confirms) implements Lookup<Wallets, List<Transaction.Part>> {
@@ -160,7 +137,7 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
     }
 
     /** Only the partition that pays the reversals of a leg has their row. */
-    private Optional<Answer> readReversals(Transaction found) {
+    private Step<Wallets, Transaction> readReversals(Transaction found, int partitions) {
         List<Transaction.Part> legs = new ArrayList<>(found.legs());
         Consumer<List<Reversal>> keep = reversals -> {
             for (int i = 0; i < legs.size(); i++) {
@@ -171,10 +148,10 @@ public final class TransferSearch<T> implements Verb.Gathering<Wallets> {
             }
         };
         ReadReversals read = new ReadReversals(legs.stream().map(found::key).toList());
-        return next(new Round(
-                (index, partitions) -> true,
-                index -> read.into(keep),
-                () -> Optional.of(whole.orElseThrow().apply(found.with(legs)))));
+        return Plan.readAll(partitions, read).map(parts -> {
+            parts.forEach(keep);
+            return found.with(legs);
+        });
     }
 
     private record ReadReversals(List<Id128> keys) implements RowLookup<Wallets, List<Reversal>> {

@@ -4,8 +4,8 @@ import io.windlass.features.wallet.ledger.Amounts;
 import io.windlass.features.wallet.ledger.Catalog;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.field.Read;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Finds the legs of a {@link HoldGroup} whose money a later leg spends in another partition. That
@@ -35,11 +34,11 @@ public final class Fundings {
     }
 
     /**
-     * Reads the holds, and goes on with the legs.
+     * Reads the holds, and completes the legs.
      *
      * @param first the number of the group's lowest partition
      */
-    public Plan.Step<Wallets> find(int first, Function<List<HoldLeg>, Plan.Step<Wallets>> then) {
+    public Step<Wallets, List<HoldLeg>> find(int first) {
         Map<Integer, List<Hold.Id>> wanted = new TreeMap<>();
         for (HoldLeg leg : legs) {
             if (leg.op() == HoldLeg.Op.CAPTURE) {
@@ -47,24 +46,19 @@ public final class Fundings {
                         .add(leg.holdKey(tenant));
             }
         }
-        List<List<Hold>> found = new ArrayList<>();
-        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
-        wanted.forEach((partition, ids) -> {
-            List<Hold> own = new ArrayList<>();
-            found.add(own);
-            questions.put(partition, new FindHolds(ids).into(own::addAll));
-        });
-        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
-            found.stream().flatMap(List::stream).forEach(hold -> holds.put(hold.id(), hold));
-            List<HoldLeg> all = new ArrayList<>();
-            for (HoldLeg leg : legs) {
-                all.add(credit(leg)
-                        .filter(credit -> isSpent(leg, credit))
-                        .map(leg::with)
-                        .orElse(leg));
-            }
-            return then.apply(List.copyOf(all));
-        }));
+        return Plan.readEach(
+                        wanted.keySet().stream().mapToInt(index -> index), index -> new FindHolds(wanted.get(index)))
+                .map(found -> {
+                    found.stream().flatMap(List::stream).forEach(hold -> holds.put(hold.id(), hold));
+                    List<HoldLeg> all = new ArrayList<>();
+                    for (HoldLeg leg : legs) {
+                        all.add(credit(leg)
+                                .filter(credit -> isSpent(leg, credit))
+                                .map(leg::with)
+                                .orElse(leg));
+                    }
+                    return List.copyOf(all);
+                });
     }
 
     private record FindHolds(List<Hold.Id> ids) implements RowLookup<Wallets, List<Hold>> {

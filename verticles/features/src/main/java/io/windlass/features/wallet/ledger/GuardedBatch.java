@@ -2,6 +2,7 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.rule.Command;
 import java.util.ArrayList;
@@ -44,9 +45,9 @@ public final class GuardedBatch {
      * @param first the number of the group's lowest partition
      * @param onRefused gets the answer of each item that must not be submitted
      */
-    public Plan.Step<Wallets> claim(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
+    public Step<Wallets, Answer> claim(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
         IdGuard guard = new IdGuard(uses, partitions, first);
-        return Plan.after(guard.begin(), answer -> {
+        return guard.begin().transform(answer -> {
             for (int i = 0; i < items.size(); i++) {
                 if (!(answer instanceof Answer.Accepted)) {
                     onRefused.accept(answer, items.get(i));
@@ -54,7 +55,7 @@ public final class GuardedBatch {
                     onRefused.accept(Answer.rejected(WalletRejection.IDEMPOTENCY_MISMATCH), items.get(i));
                 }
             }
-            return new Plan.Done<>(Answer.done(out -> {}));
+            return Plan.done(Answer.done(out -> {}));
         });
     }
 }

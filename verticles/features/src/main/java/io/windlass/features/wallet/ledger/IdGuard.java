@@ -6,8 +6,9 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.format.FormatFeature;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -64,7 +65,7 @@ public final class IdGuard {
     }
 
     /** The first step. The last one succeeds if every use has either its claims or a rival. */
-    public Plan.Step<Wallets> begin() {
+    public Step<Wallets, Answer> begin() {
         Map<Integer, List<Looks.Look>> looks = new TreeMap<>();
         for (Watched watched : uses) {
             watched.rival = Optional.empty();
@@ -75,26 +76,24 @@ public final class IdGuard {
         List<Looks> atHome = looks.entrySet().stream()
                 .map(some -> new Looks(some.getKey(), first, some.getValue()))
                 .toList();
-        return ask(
-                atHome,
-                () -> lookEverywhere(
+        return ask(atHome)
+                .then(() -> lookEverywhere(
                         atHome.stream().flatMap(some -> some.older().stream()).toList()));
     }
 
-    private Plan.Step<Wallets> lookEverywhere(List<Looks.Look> older) {
+    private Step<Wallets, Answer> lookEverywhere(List<Looks.Look> older) {
         List<Looks> all = IntStream.range(0, older.isEmpty() ? 0 : partitions)
                 .mapToObj(index -> new Looks(index, first, older))
                 .toList();
-        return ask(all, () -> claim(claims().iterator()));
+        return ask(all).then(() -> claim(claims().iterator()));
     }
 
-    private static Plan.Step<Wallets> ask(List<Looks> all, Supplier<Plan.Step<Wallets>> then) {
-        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
-        all.forEach(looks -> questions.put(looks.index(), looks.question()));
-        return new Plan.Ask<>(questions, Plan.ifAccepted(() -> {
-            all.forEach(Looks::applyFindings);
-            return then.get();
-        }));
+    private static Step<Wallets, Answer> ask(List<Looks> all) {
+        return Plan.readEach(all.stream().collect(Collectors.toMap(Looks::index, Looks::lookup)))
+                .map(found -> {
+                    all.forEach(looks -> looks.applyFindings(found.get(looks.index())));
+                    return DONE;
+                });
     }
 
     private record Submission(int partition, ClaimIds command) {}
@@ -144,20 +143,20 @@ public final class IdGuard {
         }
     }
 
-    private Plan.Step<Wallets> claim(Iterator<Submission> rest) {
+    private Step<Wallets, Answer> claim(Iterator<Submission> rest) {
         if (!rest.hasNext()) {
-            return new Plan.Done<>(DONE);
+            return Plan.done(DONE);
         }
         Submission next = rest.next();
-        return new Plan.Submit<>(next.partition, next.command, answer -> {
+        return Plan.submit(Route.at(next.partition), next.command).transform(answer -> {
             // A lost race, or a lost answer: the look tells which.
             if (answer instanceof Rejected
                     || (answer instanceof Unavailable lost && lost.reason() == Unavailable.Reason.OUTCOME_UNKNOWN)) {
-                return new Plan.Retry<>(this::begin, Unavailable.UNDER_WAY);
+                return Plan.retry(this::begin, Unavailable.UNDER_WAY);
             }
             return answer instanceof Answer.Accepted || answer.equals(FormatFeature.TOO_NEW)
                     ? claim(rest)
-                    : new Plan.Done<>(answer);
+                    : Plan.done(answer);
         });
     }
 }

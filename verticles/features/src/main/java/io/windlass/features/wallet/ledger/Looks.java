@@ -2,7 +2,6 @@ package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.endpoint.SharedTable;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
@@ -18,7 +17,6 @@ final class Looks {
     private final int index;
     private final int first;
     private final List<Look> looks;
-    private List<Seen> findings = List.of();
 
     /** The looks of payers that may have ids without claims. */
     private final List<Look> older = new ArrayList<>();
@@ -36,7 +34,7 @@ final class Looks {
      * @param isKept whether the claim is stored
      * @param isComplete whether all ids of the payer were claimed
      */
-    private record Seen(long rival, boolean isKept, boolean isComplete) {}
+    record Seen(long rival, boolean isKept, boolean isComplete) {}
 
     /** A claim that the edge wants, and the transfer by which it has chosen the partition. */
     private record Wanted(IdClaim claim, Optional<Transfer> routedBy) {
@@ -72,8 +70,8 @@ final class Looks {
         }
     }
 
-    BoundLookup<Wallets> question() {
-        return new FindClaims(looks.stream().map(this::wanted).toList()).into(found -> findings = found);
+    Lookup<Wallets, List<Seen>> lookup() {
+        return new FindClaims(looks.stream().map(this::wanted).toList());
     }
 
     private Wanted wanted(Look look) {
@@ -105,7 +103,7 @@ final class Looks {
         return older;
     }
 
-    void applyFindings() {
+    void applyFindings(List<Seen> findings) {
         for (int i = 0; i < findings.size(); i++) {
             apply(looks.get(i), findings.get(i));
         }

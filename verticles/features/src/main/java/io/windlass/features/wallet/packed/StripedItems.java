@@ -7,11 +7,12 @@ import io.windlass.features.wallet.ledger.IdUse;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.query.BoundLookup;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,42 +50,36 @@ final class StripedItems {
         return items.isEmpty() ? Optional.empty() : Optional.of(partitions -> resolve(partitions, first, onRefused));
     }
 
-    private Plan.Step<Wallets> resolve(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
-        Id128[] payers = new Id128[items.size()];
-        Map<Integer, List<Integer>> byPartition = new TreeMap<>();
-        for (int i = 0; i < payers.length; i++) {
-            byPartition
-                    .computeIfAbsent(items.get(i).partition, none -> new ArrayList<>())
-                    .add(i);
+    private Step<Wallets, Answer> resolve(int partitions, int first, ObjIntConsumer<Answer> onRefused) {
+        Map<Integer, FindPayers> lookups = new TreeMap<>();
+        for (Item item : items) {
+            lookups.computeIfAbsent(item.partition, none -> new FindPayers(tenant, new ArrayList<>()))
+                    .items
+                    .add(item);
         }
-        Map<Integer, BoundLookup<Wallets>> questions = new TreeMap<>();
-        byPartition.forEach((partition, indexes) -> questions.put(partition, findPayers(indexes, payers)));
-        return new Plan.Ask<>(questions, answer -> {
-            GuardedBatch batch = new GuardedBatch();
-            for (int i = 0; i < payers.length; i++) {
-                Item item = items.get(i);
-                if (!(answer instanceof Answer.Accepted)) {
-                    onRefused.accept(answer, item.index);
-                } else if (payers[i] != null) {
-                    batch.add(
-                            item.index,
-                            new IdUse(
-                                    item.id,
-                                    item.partition,
-                                    List.of(new IdUse.Payer(payers[i], item.home, true)),
-                                    Optional.empty()));
-                }
-            }
-            return batch.claim(partitions, first, onRefused);
+        return Plan.readEach(lookups).then(payers -> batch(payers).claim(partitions, first, onRefused), refusal -> {
+            items.forEach(item -> onRefused.accept(refusal, item.index));
+            return Plan.done(Plan.OK);
         });
     }
 
-    private BoundLookup<Wallets> findPayers(List<Integer> indexes, Id128[] payers) {
-        return new FindPayers(tenant, indexes.stream().map(items::get).toList()).into(found -> {
-            for (int i = 0; i < found.size(); i++) {
-                payers[indexes.get(i)] = found.get(i).orElse(null);
+    private GuardedBatch batch(Map<Integer, List<Optional<Id128>>> payers) {
+        Map<Integer, Iterator<Optional<Id128>>> rest = new TreeMap<>();
+        payers.forEach((partition, found) -> rest.put(partition, found.iterator()));
+        GuardedBatch batch = new GuardedBatch();
+        for (Item item : items) {
+            Optional<Id128> payer = rest.get(item.partition).next();
+            if (payer.isPresent()) {
+                batch.add(
+                        item.index,
+                        new IdUse(
+                                item.id,
+                                item.partition,
+                                List.of(new IdUse.Payer(payer.get(), item.home, true)),
+                                Optional.empty()));
             }
-        });
+        }
+        return batch;
     }
 
     private record FindPayers(int tenant, List<Item> items) implements RowLookup<Wallets, List<Optional<Id128>>> {

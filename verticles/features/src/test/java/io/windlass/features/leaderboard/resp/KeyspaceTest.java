@@ -13,6 +13,7 @@ import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.FeatureContract;
@@ -142,8 +143,8 @@ class KeyspaceTest {
         send("ZADD old " + words(700, i -> i + " x" + i));
         Plan<Leaderboards> plan = ((Verb.Planned<Leaderboards>) read(0, "RENAME z old")).plan();
         CalledGroup<Leaderboards> group = new CalledGroup<>(feature, List.of(live));
-        Plan.Step<Leaderboards> step = plan.begin(1);
-        while (!(step instanceof Plan.Execute)) {
+        Step<Leaderboards, Answer> step = plan.begin(1);
+        while (Plans.intent(step).isEmpty()) {
             step = Plans.next(step, group);
         }
         // when the source changes after it was read

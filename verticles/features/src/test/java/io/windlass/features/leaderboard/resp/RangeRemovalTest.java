@@ -11,6 +11,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.feature.contract.CalledGroup;
 import io.windlass.kernel.feature.contract.JsonText;
 import io.windlass.kernel.feature.contract.LiveRun;
 import io.windlass.kernel.feature.contract.Plans;
@@ -30,9 +31,9 @@ class RangeRemovalTest {
         send("ZADD b 5 u5 6 u6");
         // given the highest member is found, and then another one is the highest
         Plan<Leaderboards> plan = ((Verb.Planned<Leaderboards>) read("ZPOPMAX b")).plan();
-        var query = (Plan.Query<Leaderboards>) plan.begin(1);
-        var removal = (Plan.Execute<Leaderboards>) query.then().apply(live.ask(query.asking()));
-        GuardedChange found = (GuardedChange) removal.intent().command();
+        var removal = (Plan.Pending<Leaderboards, Answer>) Plans.next(plan.begin(1), new CalledGroup<>(live.feature(), List.of(live)));
+        GuardedChange found =
+                (GuardedChange) Plans.intent(removal).orElseThrow().command();
         send("ZADD b 1 u6");
 
         // when it is to be removed, then that is refused
@@ -40,7 +41,7 @@ class RangeRemovalTest {
         assertEquals("scores-changed-meanwhile {}", JsonText.of(refusal));
 
         // and the next try takes the other one
-        Answer answer = Plans.run(partitions -> removal.then().apply(refusal), List.of(live));
+        Answer answer = Plans.run(partitions -> removal.next().apply(refusal), List.of(live));
         assertEquals("DONE {\"member\":\"u5\",\"score\":5}", JsonText.of(answer));
         assertEquals(found, GuardedChange.read(new Source(bytes(found))));
     }

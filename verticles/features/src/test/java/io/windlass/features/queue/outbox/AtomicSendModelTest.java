@@ -15,6 +15,7 @@ import io.windlass.features.queue.topics.Send;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.LiveRun;
@@ -126,22 +127,23 @@ class AtomicSendModelTest {
             int log = (first + sends.size()) % LOGS;
             sends.add(Map.entry(log, send(log, message)));
         }
-        Plan.Step<Topics> step = new AtomicSend(LOGS, LOGS, sends, results -> Logs.DONE).begin();
-        for (int i = 0; i < steps && step instanceof Plan.Execute<Topics> execute; i++) {
+        Step<Topics, Answer> step = new AtomicSend(LOGS, LOGS, sends, results -> Logs.DONE).begin();
+        for (int i = 0; i < steps && step instanceof Plan.Pending<Topics, Answer> pending; i++) {
+            var execute = (Plan.Submit<Topics>) pending.action();
             Command<Topics> command = execute.intent().command();
             if (!(command instanceof OutboxCommand.StageParcels)) {
                 late.add(execute.intent());
             } else if (i != failing) {
                 accepted.addAll(messages);
             }
-            step = execute.then()
+            step = pending.next()
                     .apply(
                             i == failing
                                     ? new Unavailable(Unavailable.Reason.NO_LEADER, "")
                                     : user.queue.submit(execute.intent()));
         }
-        if (step instanceof Plan.Done<Topics> done) {
-            if (done.answer() instanceof Unavailable failed) {
+        if (!(step instanceof Plan.Pending)) {
+            if (step.answer() instanceof Unavailable failed) {
                 assertEquals(accepted.containsAll(messages), failed.reason().status() == 504);
             } else {
                 assertTrue(stored().containsAll(messages));

@@ -13,6 +13,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.AnswerNumbers;
 import io.windlass.kernel.answer.Rejected;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
 import io.windlass.kernel.feature.contract.LiveRun;
@@ -238,12 +239,12 @@ class TransactionsModelTest {
 
     /** Runs the first steps of a plan. */
     private void run(Plan<Topics> plan, int steps) {
-        Plan.Step<Topics> step = plan.begin(3);
-        for (int i = 0; i < steps && !(step instanceof Plan.Done<Topics>); i++) {
-            if (step instanceof Plan.Submit<Topics> submit
-                    && (submit.command() instanceof ParticipantCommand.EnlistProducer
-                            || submit.command() instanceof ParticipantCommand.WriteMarkers
-                            || submit.command() instanceof CoordinatorCommand.ConfirmMarkers)) {
+        Step<Topics, Answer> step = plan.begin(3);
+        for (int i = 0; i < steps && step instanceof Plan.Pending<Topics, Answer> pending; i++) {
+            if (pending.action() instanceof Plan.Submit<Topics> submit
+                    && (submit.intent().command() instanceof ParticipantCommand.EnlistProducer
+                            || submit.intent().command() instanceof ParticipantCommand.WriteMarkers
+                            || submit.intent().command() instanceof CoordinatorCommand.ConfirmMarkers)) {
                 late.add(submit);
             }
             step = Plans.next(step, user.queue);
@@ -251,7 +252,7 @@ class TransactionsModelTest {
     }
 
     private void submit(Plan.Submit<Topics> step) {
-        user.queue.run(count -> new Plan.Submit<>(step.partition(), step.command(), Plan.Done::new));
+        user.queue.submit(step.intent());
     }
 
     private void carry() {

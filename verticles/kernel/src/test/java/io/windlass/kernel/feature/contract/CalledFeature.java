@@ -53,15 +53,6 @@ public record CalledFeature<S>(Feature<S> feature, LiveRun<S> live) {
             live.commitAll();
             return answer;
         }
-        if (verb instanceof Verb.Prepare<S> prepare) {
-            Read<Verb.Preparation<S>> read = prepare.reader().read(request);
-            if (read instanceof Read.Bad<Verb.Preparation<S>> bad) {
-                return bad.why();
-            }
-            Answer answer = live.prepare(((Read.Good<Verb.Preparation<S>>) read).value());
-            live.commitAll();
-            return answer;
-        }
         if (verb instanceof Verb.Run<S> run) {
             var read = run.reader().read(request);
             return read instanceof Read.Good<Plan<S>> good

@@ -12,7 +12,6 @@ import io.windlass.kernel.rule.Command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -65,9 +64,6 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
         if (verb instanceof Verb.Submit<S> submit) {
             return submit(good(submit.reader().read(request)));
         }
-        if (verb instanceof Verb.Prepare<S> prepare) {
-            return run(good(prepare.reader().read(request)));
-        }
         if (verb instanceof Verb.Run<S> run) {
             return run(good(run.reader().read(request)));
         }
@@ -98,22 +94,7 @@ public record CalledGroup<S>(Feature<S> feature, List<LiveRun<S>> partitions, bo
         if (asking instanceof Verb.Inquiry<S> inquiry) {
             return at(inquiry.route()).ask(inquiry.question());
         }
-        Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
-        while (true) {
-            for (int i = 0; i < partitions.size(); i++) {
-                if (!gathering.asks(i, partitions.size())) {
-                    continue;
-                }
-                Answer part = partitions.get(i).ask(gathering.question(i));
-                if (!(part instanceof Answer.Accepted)) {
-                    return part;
-                }
-            }
-            Optional<Answer> answer = gathering.answer();
-            if (answer.isPresent()) {
-                return answer.get();
-            }
-        }
+        return run((Plan<S>) asking);
     }
 
     private LiveRun<S> at(Route route) {

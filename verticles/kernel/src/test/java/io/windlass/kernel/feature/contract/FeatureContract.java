@@ -269,14 +269,9 @@ public final class FeatureContract {
             return command.map(live::submit);
         }
         var request = generator.request(endpoint, live.shared());
-        if (endpoint.verb() instanceof Verb.Prepare<S> prepare) {
-            return prepare.reader().read(request) instanceof Read.Good<Verb.Preparation<S>> good
-                    ? Optional.of(live.prepare(good.value()))
-                    : Optional.empty();
-        }
         if (endpoint.verb() instanceof Verb.Run<S> run) {
             return run.reader().read(request) instanceof Read.Good<Plan<S>> good
-                    ? Optional.of(Plans.run(good.value(), List.of(live)))
+                    ? Optional.of(live.run(good.value(), command -> command))
                     : Optional.empty();
         }
         if (endpoint.verb() instanceof Verb.Scan<S> scan) {

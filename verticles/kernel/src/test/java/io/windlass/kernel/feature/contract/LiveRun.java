@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.channel.Mail;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * A test leader: it decides ahead of the commit through the pending layer, keeps the log as bytes,
@@ -214,19 +216,19 @@ public final class LiveRun<S> {
         return LastFinding.answer(finding);
     }
 
-    Feature<S> feature() {
+    public Feature<S> feature() {
         return feature;
     }
 
-    /** Runs a preparation and submits its command, sometimes as if there were two partitions. */
-    public Answer prepare(Verb.Preparation<S> preparation) {
-        Answer answer = ask(preparation.inquiry());
-        if (!(answer instanceof Answer.Accepted)) {
+    /** Runs a plan and commits its commands, sometimes as if there were two partitions. */
+    public Answer run(Plan<S> plan, UnaryOperator<Command<S>> way) {
+        return Plans.runAlone(plan, this::ask, intent -> {
+            boolean isAcross = intent.across().isPresent() && log.size() % 4 == 0;
+            Answer answer = submit(
+                    way.apply(isAcross ? intent.across().get().apply(RequestGenerator::place) : intent.command()));
+            commitAll();
             return answer;
-        }
-        Verb.Intent<S> intent = preparation.intent().get();
-        boolean isAcross = intent.across().isPresent() && log.size() % 4 == 0;
-        return submit(isAcross ? intent.across().get().apply(RequestGenerator::place) : intent.command());
+        });
     }
 
     /** Serves a request of the Redis protocol; a change in steps is committed step by step. */
@@ -237,9 +239,7 @@ public final class LiveRun<S> {
         if (demand instanceof Verb.Inquiry<S> inquiry) {
             return ask(inquiry);
         }
-        return demand instanceof Verb.Planned<S> planned
-                ? Plans.run(planned.plan(), List.of(this))
-                : ask((Verb.Gathering<S>) demand);
+        return Plans.run(((Verb.Planned<S>) demand).plan(), List.of(this));
     }
 
     /** Runs the question of a request, with this as the only partition. */
@@ -247,13 +247,7 @@ public final class LiveRun<S> {
         if (asking instanceof Verb.Inquiry<S> inquiry) {
             return ask(inquiry.question());
         }
-        Verb.Gathering<S> gathering = (Verb.Gathering<S>) asking;
-        Optional<Answer> answer = Optional.empty();
-        while (answer.isEmpty()) {
-            Answer part = ask(gathering.question(0));
-            answer = part instanceof Answer.Accepted ? gathering.answer() : Optional.of(part);
-        }
-        return answer.get();
+        return Plans.run((Plan<S>) asking, List.of(this));
     }
 
     /** Surveys the committed rows of this one partition. */

@@ -2,10 +2,11 @@ package io.windlass.kernel.feature.contract;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Plan.Step;
+import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Runs plans in a test: commands commit at once, and nothing waits. */
@@ -19,41 +20,52 @@ public final class Plans {
     }
 
     /** The answer of a plan from {@code first} on; {@code execute} submits its routed commands. */
-    public static <S> Answer run(Plan.Step<S> first, CalledGroup<S> group, Function<Verb.Intent<S>, Answer> execute) {
-        Plan.Step<S> step = first;
-        while (!(step instanceof Plan.Done<S>)) {
-            step = step instanceof Plan.Execute<S> routed
-                    ? routed.then().apply(execute.apply(routed.intent()))
-                    : next(step, group);
+    public static <S> Answer run(
+            Step<S, Answer> first, CalledGroup<S> group, Function<Verb.Intent<S>, Answer> execute) {
+        Step<S, Answer> step = first;
+        while (step instanceof Plan.Pending<S, Answer> pending) {
+            step = intent(step)
+                    .filter(one -> one.route().target() != Route.Target.INDEX)
+                    .map(execute.andThen(pending.next()))
+                    .orElseGet(() -> next(pending, group));
         }
-        return ((Plan.Done<S>) step).answer();
+        return step.answer();
     }
 
-    /** Takes one step that is not routed by an intent. */
-    public static <S> Plan.Step<S> next(Plan.Step<S> step, CalledGroup<S> group) {
-        List<LiveRun<S>> partitions = group.partitions();
-        if (step instanceof Plan.Query<S> query) {
-            return query.then().apply(group.ask(query.asking()));
+    /** Takes one step. */
+    public static <S> Step<S, Answer> next(Step<S, Answer> step, CalledGroup<S> group) {
+        return next(step, group::ask, group::submit);
+    }
+
+    private static <S> Step<S, Answer> next(
+            Step<S, Answer> step, Function<Verb.Inquiry<S>, Answer> ask, Function<Verb.Intent<S>, Answer> submit) {
+        var pending = (Plan.Pending<S, Answer>) step;
+        if (pending.action() instanceof Plan.Pause<S> pause) {
+            return Plan.done(pause.otherwise());
         }
-        if (step instanceof Plan.Reserve<S> reserve) {
-            return reserve.then().get();
-        }
-        if (step instanceof Plan.Retry<S> retry) {
-            return new Plan.Done<>(retry.otherwise());
-        }
-        if (step instanceof Plan.Submit<S> submit) {
-            LiveRun<S> partition = partitions.get(submit.partition());
-            Answer answer = partition.submit(submit.command());
-            partition.commitAll();
-            return submit.then().apply(answer);
-        }
-        Plan.Ask<S> ask = (Plan.Ask<S>) step;
-        Answer answer = Answer.done(out -> {});
-        for (Map.Entry<Integer, BoundLookup<S>> one : ask.questions().entrySet()) {
-            if (answer instanceof Answer.Accepted) {
-                answer = partitions.get(one.getKey()).ask(one.getValue());
+        Answer answer = intent(step).map(submit).orElse(Plan.OK);
+        if (pending.action() instanceof Plan.Ask<S> asked) {
+            for (Verb.Inquiry<S> one : asked.inquiries()) {
+                answer = answer instanceof Answer.Accepted ? ask.apply(one) : answer;
             }
         }
-        return ask.then().apply(answer);
+        return pending.next().apply(answer);
+    }
+
+    /** The answer of a plan in one partition. */
+    public static <S> Answer runAlone(
+            Plan<S> plan, Function<Verb.Inquiry<S>, Answer> ask, Function<Verb.Intent<S>, Answer> submit) {
+        Step<S, Answer> step = plan.begin(1);
+        while (step instanceof Plan.Pending) {
+            step = next(step, ask, submit);
+        }
+        return step.answer();
+    }
+
+    /** The command that a step submits. */
+    public static <S> Optional<Verb.Intent<S>> intent(Step<S, Answer> step) {
+        return step instanceof Plan.Pending<S, Answer> pending && pending.action() instanceof Plan.Submit<S> submit
+                ? Optional.of(submit.intent())
+                : Optional.empty();
     }
 }
