@@ -31,7 +31,7 @@ class CollectionsIT {
     private static final String RULE = "{'name':'g','rules':[{'alert':'%s','expr':'up == 0'}]}";
 
     /** Bodies for the paths whose description has no example that works; {@code %s} is a word. */
-    private static final Map<String, String> BODIES = Map.of(
+    static final Map<String, String> BODIES = Map.of(
             "/v1/hotels/{hotel_id}/taxes",
             "{'taxes':[{'name':'%s','percent':8}]}",
             "/v1/scrapes/{name}",

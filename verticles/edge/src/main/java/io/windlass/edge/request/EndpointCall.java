@@ -13,6 +13,7 @@ import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
 import io.windlass.kernel.partition.Service;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.CommandId;
 import java.util.Optional;
 import java.util.Set;
@@ -70,8 +71,9 @@ public record EndpointCall<S>(
         if (refusal.isPresent()) {
             return refusal.map(Gate::forbidden);
         }
+        Consumer<Reply> paged = withCursor(request, onReply);
         Consumer<Reply> shown =
-                permission.mayRead(request) ? onReply : reply -> onReply.accept(WithoutReadFields.of(reply));
+                permission.mayRead(request) ? paged : reply -> paged.accept(WithoutReadFields.of(reply));
         boolean isAudited = endpoint.method() != Endpoint.Method.GET && permission.isAudited(request);
         service.call(
                 feature,
@@ -84,6 +86,15 @@ public record EndpointCall<S>(
                                 () -> shown.accept(reply))
                         : shown);
         return Optional.empty();
+    }
+
+    /** The next page may be asked of any node, so a cursor is a bare key until all of them read more. */
+    private Consumer<Reply> withCursor(Request request, Consumer<Reply> onReply) {
+        if (reader.cursor().isEmpty() || !request.writes(Pages.FORMAT)) {
+            return onReply;
+        }
+        var origin = (EndpointOrigin) ((ParsedRequest) request).origin().orElseThrow();
+        return reply -> onReply.accept(reader.cursor().orElseThrow().complete(reply, origin.raws()));
     }
 
     /** The members that identify the object which a POST has made, since its path does not. */

@@ -40,6 +40,7 @@ public final class RequestReader {
     private final int idIndex;
     private final int seenIndex;
     private final boolean isSeeking;
+    private final Optional<ListCursor> cursor;
     private final Published published;
 
     /** A reader for an endpoint; {@code published} provides the shared tables. */
@@ -61,7 +62,13 @@ public final class RequestReader {
         this.idIndex = endpoint.id().map(id -> endpoint.fields().indexOf(id)).orElse(-1);
         this.isSeeking = isReading() || endpoint.verb() instanceof Verb.Watch<?>;
         this.published = published;
+        this.cursor = ListCursor.of(endpoint);
         Invariant.hold(endpoint.id().isEmpty() || idIndex >= 0, "the id is not among the fields of " + endpoint.path());
+    }
+
+    /** Present if the endpoint is a list with pages. */
+    Optional<ListCursor> cursor() {
+        return cursor;
     }
 
     /** The number of fields of a request. */
@@ -237,6 +244,10 @@ public final class RequestReader {
     private Read<Request> values(Principal caller, Object[] raws, Optional<String> key) {
         if (key.isPresent() && raws[idIndex] == null) {
             raws[idIndex] = unquoted(key.get());
+        }
+        Optional<Malformed> foreign = cursor.isPresent() ? cursor.get().open(raws) : Optional.empty();
+        if (foreign.isPresent()) {
+            return new Read.Bad<>(foreign.get());
         }
         // Commands are forwarded by themselves.
         return values(

@@ -28,39 +28,10 @@ public record WithoutReadFields(Document document) implements Document {
         document.write(new Writer(out));
     }
 
-    private record Writer(DocumentWriter out) implements DocumentWriter {
-        @Override
-        public void text(String name, String value) {
-            out.text(name, value);
-        }
+    private record Writer(DocumentWriter out) implements ForwardingWriter {
 
         @Override
         public void textForReaders(String name, String value) {}
-
-        @Override
-        public void number(String name, long value) {
-            out.number(name, value);
-        }
-
-        @Override
-        public void decimal(String name, long units, int places) {
-            out.decimal(name, units, places);
-        }
-
-        @Override
-        public void decimals(String name, List<Long> units, int places) {
-            out.decimals(name, units, places);
-        }
-
-        @Override
-        public void flag(String name, boolean value) {
-            out.flag(name, value);
-        }
-
-        @Override
-        public void absent(String name) {
-            out.absent(name);
-        }
 
         @Override
         public void object(String name, Document value) {
@@ -70,11 +41,6 @@ public record WithoutReadFields(Document document) implements Document {
         @Override
         public void list(String name, List<? extends Document> values) {
             out.list(name, values.stream().map(WithoutReadFields::new).toList());
-        }
-
-        @Override
-        public void texts(String name, List<String> values) {
-            out.texts(name, values);
         }
     }
 }

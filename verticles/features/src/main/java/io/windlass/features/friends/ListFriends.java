@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -15,27 +16,14 @@ import java.util.Optional;
 
 /** Lists a user's friendships, ordered by the friend's id. */
 record ListFriends(
-        UserId user,
-
-        @Property(
-                value = "The maximum number of friendships.",
-                example = "100",
-                min = 1,
-                max = 1_000,
-                defaultValue = "100")
-        int limit,
-
-        @Property(value = "The next_cursor of the previous page.", example = "u1")
-        Optional<String> cursor)
-        implements Question<Friends> {
+        UserId user, @Pages.Limit int limit, @Pages.Cursor Optional<String> cursor) implements Question<Friends> {
 
     /** A page of the list. */
     record Page(
             @Property("The friendships, as the user has set them.")
             List<FriendDocument> friendships,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "u2")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
@@ -46,10 +34,7 @@ record ListFriends(
                 .filter(one -> one.friendId().compareTo(after) > 0)
                 .sorted(Comparator.comparing(FriendDocument::friendId))
                 .toList();
-        Page page = rest.size() > limit
-                ? new Page(
-                        rest.subList(0, limit), Optional.of(rest.get(limit - 1).friendId()))
-                : new Page(rest, Optional.empty());
+        Page page = new Page(rest.stream().limit(limit).toList(), Pages.next(rest, limit, FriendDocument::friendId));
         return new Finding.Found<>(Answer.done(page));
     }
 

@@ -4,9 +4,9 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.UserProfile;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -17,10 +17,7 @@ import io.windlass.kernel.table.Cut;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Lists the users of a tenant who have a profile, by id. They have no index, so a worker reads
- * them.
- */
+/** Lists the users of a tenant who have a profile, by id. */
 record ListUsers(
         @Tenant int tenant,
 
@@ -29,7 +26,7 @@ record ListUsers(
 
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
-        implements Survey<List<UserProfile>> {
+        implements Survey<List<UserProfile>>, RowLookup<Friends, List<UserProfile>> {
     static Endpoint<Friends> endpoint(Result profile) {
         String path = "/v1/users";
         RecordRequest<ListUsers> form = RecordRequest.of(ListUsers.class, Endpoint.Method.GET, path);
@@ -44,7 +41,16 @@ record ListUsers(
                 "Lists the users who have a profile",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Scan<>(page, form::read));
+                Pages.indexed(page, form::read));
+    }
+
+    @Override
+    public List<UserProfile> read(Friends committed, Moment now) {
+        return committed
+                .usersByName
+                .after(tenant, prefix, cursor)
+                .limit(limit + 1L)
+                .toList();
     }
 
     @Override
@@ -66,8 +72,7 @@ record ListUsers(
         List<UserProfile> all = Pages.joined(parts, ListUsers::id);
         return Answer.done(out -> {
             out.list("users", all.stream().limit(limit).toList());
-            Pages.next(all, limit, ListUsers::id)
-                    .ifPresentOrElse(next -> out.text("next_cursor", next), () -> out.absent("next_cursor"));
+            Pages.write(out, Pages.next(all, limit, ListUsers::id));
         });
     }
 

@@ -6,6 +6,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -21,13 +22,7 @@ import java.util.Optional;
 record ListActions(long visible, Paging paging) implements Question<Keys> {
     /** The parameters of the request. The cursor is the sequence of the page's first action. */
     record Paging(
-            @Property(
-                    value = "The maximum number of actions.",
-                    example = "100",
-                    min = 1,
-                    max = 1_000,
-                    defaultValue = "100")
-            int limit,
+            @Pages.Limit int limit,
 
             @Property(
                     value = "The next_cursor of the previous page.",
@@ -62,8 +57,7 @@ record ListActions(long visible, Paging paging) implements Question<Keys> {
             @Property(value = "The actions, newest first.", max = 1_000)
             List<Action> actions,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "17")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override

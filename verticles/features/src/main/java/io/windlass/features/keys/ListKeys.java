@@ -3,6 +3,7 @@ package io.windlass.features.keys;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -16,25 +17,14 @@ import java.util.Optional;
  */
 record ListKeys(long visible, Paging paging) implements Question<Keys> {
     /** The parameters of the request. */
-    record Paging(
-            @Property(
-                    value = "The maximum number of keys.",
-                    example = "100",
-                    min = 1,
-                    max = 1_000,
-                    defaultValue = "100")
-            int limit,
-
-            @Property(value = "The next_cursor of the previous page.", example = "0d4b8e2a6c1f3975")
-            Optional<String> cursor) {}
+    record Paging(@Pages.Limit int limit, @Pages.Cursor Optional<String> cursor) {}
 
     /** The answer. */
     record Page(
             @Property(value = "The keys, without their secrets.", max = 1_000)
             List<StoredKey.Shown> keys,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "5f1c0a9e3b7d2c46")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override
@@ -47,10 +37,6 @@ record ListKeys(long visible, Paging paging) implements Question<Keys> {
                 .toList();
         int limit = paging.limit();
         return new Finding.Found<>(Answer.done(
-                rest.size() > limit
-                        ? new Page(
-                                rest.subList(0, limit),
-                                Optional.of(rest.get(limit - 1).keyId()))
-                        : new Page(rest, Optional.empty())));
+                new Page(rest.stream().limit(limit).toList(), Pages.next(rest, limit, StoredKey.Shown::keyId))));
     }
 }

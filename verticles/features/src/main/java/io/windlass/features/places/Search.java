@@ -11,6 +11,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.Comparator;
 import java.util.List;
@@ -152,9 +153,8 @@ record Search(Search.Query query) implements Plan<Businesses> {
         if (query.form == Form.NEAREST) {
             return new SearchResult.Nearest(hits);
         }
-        Optional<String> next = found.size() > page.size()
-                ? Optional.of(page.get(page.size() - 1).cursor().text())
-                : Optional.empty();
+        Optional<String> next =
+                Pages.next(found, query.limit, one -> one.cursor().text());
         if (query.form == Form.LIST) {
             List<Listing> all = page.stream().map(Candidate::listing).toList();
             return new SearchResult.All(all, next);

@@ -1,6 +1,7 @@
 package io.windlass.features.places;
 
 import io.windlass.base.geo.Coordinates;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
 import java.lang.annotation.Retention;
@@ -60,8 +61,7 @@ final class SearchRequest {
 
     /** The page to return. */
     record Paging(
-            @Property(value = "The page size.", example = "20", min = 1, max = 1_000, defaultValue = "100")
-            int limit,
+            @Pages.Limit int limit,
 
             @Property(value = "The next_cursor of the previous page.", example = "PgAAAAAAAABjYWZl", max = 400)
             Optional<String> cursor) {}

@@ -2,6 +2,7 @@ package io.windlass.features.places;
 
 import io.windlass.base.geo.Cell;
 import io.windlass.base.geo.CircleSearch;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import java.util.List;
@@ -18,8 +19,7 @@ final class SearchResult {
 
             @Property("The businesses, nearest first.") List<Hit> businesses,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "PgAAAAAAAABj")
-            Optional<String> nextCursor,
+            @Pages.Next Optional<String> nextCursor,
 
             @Property(value = "The search statistics, with explain=true.", omitted = true)
             Optional<Explanation> explain)
@@ -30,8 +30,7 @@ final class SearchResult {
             @Property("The businesses, from south to north.")
             List<Listing> businesses,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "PgAAAAAAAABj")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** The nearest businesses. */

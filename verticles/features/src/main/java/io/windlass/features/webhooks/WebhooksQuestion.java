@@ -78,16 +78,9 @@ sealed interface WebhooksQuestion extends Question<Webhooks> {
     record ListDeliveries(
             Webhook.Id webhook,
 
-            @Property(
-                    value = "The maximum number of deliveries.",
-                    example = "100",
-                    min = 1,
-                    max = 1_000,
-                    defaultValue = "100")
-            int limit,
+            @Pages.Limit int limit,
 
-            @Pages.NumberCursor Optional<String> cursor)
-            implements WebhooksQuestion {
+            @Pages.NumberCursor Optional<String> cursor) implements WebhooksQuestion {
         @Override
         public Finding<Webhooks> ask(Webhooks committed, Moment now) {
             long before = cursor.map(Long::parseLong).orElse(Long.MAX_VALUE);

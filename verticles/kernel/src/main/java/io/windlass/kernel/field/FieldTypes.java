@@ -144,8 +144,8 @@ public final class FieldTypes {
     }
 
     /** A pagination cursor: a string for clients, an offset for the feature. */
-    public static FieldType<Long> cursor() {
-        return new Simple<>(digits(0, Integer.MAX_VALUE)::read, out -> {
+    public static FieldType<NumberKey> cursor() {
+        return new Simple<>(NumberKey::read, out -> {
             out.text("type", "string");
             out.text("pattern", "^[0-9]+$");
         });

@@ -1,5 +1,12 @@
 package io.windlass.kernel.record;
 
+import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Plan;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.field.Result;
+import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.query.Survey;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -11,8 +18,14 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The members that all lists share. */
+/**
+ * The members that all lists share. A list knows a cursor only as the key of an item; the edge adds
+ * the query to it, and takes that off again.
+ */
 public final class Pages {
+    /** The format from which every node has the indexes of lists, and reads their cursors. */
+    public static final int FORMAT = 4;
+
     private Pages() {}
 
     /** The size of a page. */
@@ -36,7 +49,7 @@ public final class Pages {
     /** The start of the next page. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.RECORD_COMPONENT)
-    @Property(value = "The cursor of the next page.", example = "h1")
+    @Property(value = "The cursor of the next page; null on the last page.", example = "h1")
     public @interface Next {}
 
     /** The cursor of the last item of a page, if {@code sorted} has more than the page. */
@@ -74,5 +87,21 @@ public final class Pages {
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(id))
                 .toList();
+    }
+
+    /** Writes the cursor of the next page. */
+    public static void write(DocumentWriter out, Optional<String> next) {
+        next.ifPresentOrElse(key -> out.text("next_cursor", key), () -> out.absent("next_cursor"));
+    }
+
+    /** Lists from an index in each partition, or by a survey while nodes without one may have to answer. */
+    public static <S, P, L extends Survey<P> & RowLookup<S, P>> Verb.Scan<S> indexed(
+            Result page, Function<Request, L> form) {
+        return new Verb.Scan<>(page, form::apply, request -> {
+            L list = form.apply(request);
+            return request.writes(FORMAT)
+                    ? Optional.of(partitions -> Plan.readAll(partitions, list).map(list::join))
+                    : Optional.empty();
+        });
     }
 }

@@ -3,6 +3,7 @@ package io.windlass.kernel.record;
 import io.windlass.base.check.Invariant;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowFollower;
 import io.windlass.kernel.table.Rows;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -104,6 +107,13 @@ public final class Records<K, R> {
     public SortedRecords<R> sortedBy(ToLongFunction<R> by) {
         SortedRecords<R> index = new SortedRecords<>(this, by);
         follow(index);
+        return index;
+    }
+
+    /** Creates an index of the committed rows by tenant and name. */
+    public NameIndex<R> namedBy(ToIntFunction<R> tenant, Function<R, String> name) {
+        NameIndex<R> index = new NameIndex<>(row -> Optional.of(at(row)), tenant, name);
+        rows.follow(index);
         return index;
     }
 

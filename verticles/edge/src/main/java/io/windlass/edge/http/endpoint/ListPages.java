@@ -2,13 +2,18 @@ package io.windlass.edge.http.endpoint;
 
 import io.windlass.edge.access.Caller;
 import io.windlass.edge.request.EndpointCall;
+import io.windlass.edge.request.ListCursor;
 import io.windlass.edge.request.Problem;
+import io.windlass.edge.request.QueryString;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.partition.Reply;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -65,12 +70,19 @@ public record ListPages(
 
     /** Returns {@code query} with its cursor set to {@code cursor}. */
     public static String at(String query, String cursor) {
-        return without(query, "cursor=") + "cursor=" + cursor;
+        return without(query, "cursor=") + "cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
     }
 
-    /** Returns {@code query} changed to list the events after {@code cut}. */
+    /** Returns {@code query} changed to list the events after {@code cut}, with the filters of its cursor. */
     public static String behind(String query, String cut) {
-        return without(without(query, "cursor="), "from=") + "from=" + cut;
+        String whole = without(query, "cursor=");
+        if (QueryString.read(query) instanceof Read.Good<Map<String, Object>> sent) {
+            for (String filter :
+                    ListCursor.query(sent.value().get(ListCursor.PARAMETER)).split("&", -1)) {
+                whole = without(whole, filter.split("=", -1)[0] + "=") + filter;
+            }
+        }
+        return without(whole, "from=") + "from=" + cut;
     }
 
     private static String without(String query, String start) {

@@ -2,6 +2,7 @@ package io.windlass.edge.http.openapi;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.windlass.edge.request.ListCursor;
 import io.windlass.kernel.field.Result;
 
 /**
@@ -74,7 +75,8 @@ final class ResultSchema {
 
     private static ObjectNode shape(Result.Member member, String subject, Schemas schemas) {
         if (member.shape() instanceof Result.Value value) {
-            return FieldSchema.of(value.type(), value.example());
+            ObjectNode schema = FieldSchema.of(value.type(), value.example());
+            return member.name().equals(ListCursor.NEXT) ? FieldSchema.ofCursor(schema) : schema;
         }
         String name = subject + Names.singular(member.name());
         if (member.shape() instanceof Result.One one) {

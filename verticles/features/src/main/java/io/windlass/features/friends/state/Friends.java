@@ -8,6 +8,7 @@ import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.locations.Trails;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -26,6 +27,7 @@ public final class Friends implements DeletedUser.Source {
             DeletedUser.ROWS);
 
     private final Records<UserId, UserProfile> users;
+    public final NameIndex<UserProfile> usersByName;
     private final Rows<Friendship> friendships;
     private final Records<Id128, FriendCount> counts;
     private final Records<Id128, Erasure> erasures;
@@ -40,6 +42,8 @@ public final class Friends implements DeletedUser.Source {
     /** Creates the state over {@code source}. Committed erasures are applied to {@code trails}. */
     public Friends(TableSource source, Trails trails) {
         users = UserProfile.ROWS.in(source);
+        this.usersByName =
+                users.namedBy(row -> row.id().tenant(), row -> row.id().userId());
         friendships = source.rows(Friendship.ROWS);
         counts = FriendCount.ROWS.in(source);
         erasures = Erasure.ROWS.in(source);

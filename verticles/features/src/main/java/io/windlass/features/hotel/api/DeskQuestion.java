@@ -13,6 +13,7 @@ import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -51,15 +52,9 @@ sealed interface DeskQuestion extends Question<Hotels> {
             @Property(value = "The night.", example = "2027-03-01")
             LocalDate date,
 
-            @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "100")
-            int limit,
+            @Pages.Limit int limit,
 
-            @Property(
-                    value = "The next_cursor of the previous page.",
-                    example = "17",
-                    max = 18,
-                    pattern = "^[0-9]{1,18}$")
-            Optional<String> cursor)
+            @Pages.NumberCursor Optional<String> cursor)
             implements DeskQuestion {
         @Override
         public Finding<Hotels> ask(Hotels committed, Moment now) {
@@ -79,10 +74,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
                             .map(one -> one.reservation().get())
                             .map(one -> Booking.of(one, committed))
                             .toList(),
-                    found.size() > page.size()
-                            ? Optional.of(
-                                    Long.toString(page.get(page.size() - 1).number()))
-                            : Optional.empty())));
+                    Pages.next(found, limit, one -> Long.toString(one.number())))));
         }
     }
 
@@ -90,8 +82,7 @@ sealed interface DeskQuestion extends Question<Hotels> {
     record Page(
             @Property("The reservations, oldest first.") List<Booking> reservations,
 
-            @Property(value = "The cursor of the next page.", example = "17")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** Asks for the arrivals of a day and the guests over capacity. */

@@ -5,7 +5,7 @@ import io.windlass.features.hotel.state.HotelTerms;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.query.Survey;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
@@ -18,7 +18,7 @@ import io.windlass.kernel.table.Cut;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the hotels of a tenant by id. They have no index, so a worker reads them. */
+/** Lists the hotels of a tenant by id. */
 record ListHotels(
         @Tenant int tenant,
 
@@ -27,7 +27,7 @@ record ListHotels(
 
         @Pages.Limit int limit,
         @Pages.Cursor Optional<String> cursor)
-        implements Survey<List<Hotel.Told>> {
+        implements Survey<List<Hotel.Told>>, RowLookup<Hotels, List<Hotel.Told>> {
     /** A page of hotels. */
     record HotelList(
             @Property("The hotels, by id.") List<Hotel.Told> hotels,
@@ -44,7 +44,18 @@ record ListHotels(
                 "Lists the hotels",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Scan<>(RecordEndpoint.result(HotelList.class), form::read));
+                Pages.indexed(RecordEndpoint.result(HotelList.class), form::read));
+    }
+
+    @Override
+    public List<Hotel.Told> read(Hotels committed, Moment now) {
+        return committed
+                .hotelsByName
+                .after(tenant, prefix, cursor)
+                .filter(hotel -> committed.hotel(hotel.id()).isPresent())
+                .map(Hotel::told)
+                .limit(limit + 1L)
+                .toList();
     }
 
     @Override

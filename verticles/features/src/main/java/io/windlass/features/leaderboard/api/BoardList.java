@@ -21,11 +21,14 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Lists a tenant's leaderboards by id. They have no index, and only the loop knows their sizes, so
- * each round reads a bounded range of their numbers in every partition.
+ * Lists a tenant's leaderboards by id. While nodes without an index may have to answer, each round
+ * reads a bounded range of their numbers in every partition.
  */
 final class BoardList implements Plan<Leaderboards> {
     private static final int PER_ROUND = 4_096;
+
+    /** Stands for all numbers, which are read by the index. */
+    private static final long INDEXED = -1;
 
     private final Request request;
     private final int limit;
@@ -59,16 +62,21 @@ final class BoardList implements Plan<Leaderboards> {
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
-            long last = Math.min(state.count(), after + PER_ROUND);
-            List<Leaderboard> rows = Pages.<Leaderboard>first(
-                    all -> LongStream.rangeClosed(after + 1, last)
-                            .mapToObj(state::leaderboard)
-                            .filter(row -> row.tenant() == tenant && !row.isDeleted())
-                            .forEach(all),
-                    state::idOf,
-                    prefix,
-                    cursor,
-                    limit);
+            long last = after == INDEXED ? state.count() : Math.min(state.count(), after + PER_ROUND);
+            List<Leaderboard> rows = after == INDEXED
+                    ? state.byName
+                            .after(tenant, prefix, cursor)
+                            .limit(limit + 1L)
+                            .toList()
+                    : Pages.<Leaderboard>first(
+                            all -> LongStream.rangeClosed(after + 1, last)
+                                    .mapToObj(state::leaderboard)
+                                    .filter(row -> row.tenant() == tenant && !row.isDeleted())
+                                    .forEach(all),
+                            state::idOf,
+                            prefix,
+                            cursor,
+                            limit);
             List<Listed> listed = rows.stream()
                     .map(row -> new Listed(
                             LeaderboardDocuments.Header.of(state, row),
@@ -86,7 +94,7 @@ final class BoardList implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
-        return read(partitions, 0, new TreeMap<>());
+        return read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
     }
 
     private Step<Leaderboards, Answer> read(int partitions, long after, TreeMap<String, Listed> first) {
@@ -111,7 +119,7 @@ final class BoardList implements Plan<Leaderboards> {
         Optional<String> next = Pages.next(all, limit, Listed::id);
         return Answer.done(out -> {
             out.list("leaderboards", List.<Document>copyOf(all.subList(0, Math.min(limit, all.size()))));
-            next.ifPresentOrElse(id -> out.text("next_cursor", id), () -> out.absent("next_cursor"));
+            Pages.write(out, next);
         });
     }
 }

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
@@ -21,6 +22,9 @@ final class LeaderboardResults {
     private static final Member TOTAL = Member.of("total", Shapes.whole(0, 2));
     private static final Member NEXT_CURSOR =
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
+    private static final Member TRUNCATED = Member.of("truncated", new Result.Value(FieldTypes.flag(), "true"))
+            .described("Present if the log no longer has older entries.")
+            .sometimes();
     private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
     private static final Member METADATA = Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example()))
             .usually();
@@ -74,7 +78,8 @@ final class LeaderboardResults {
                             SUBSCORE,
                             Member.of("position", Shapes.position()),
                             Member.of("reported_at", Shapes.time())))),
-            NEXT_CURSOR);
+            NEXT_CURSOR,
+            TRUNCATED);
 
     static final Result REVOCATIONS = Result.of(
             Member.of(
@@ -89,7 +94,8 @@ final class LeaderboardResults {
                             Member.of(LeaderboardFields.REASON),
                             Member.of("position", Shapes.position()),
                             Member.of("revoked_at", Shapes.time())))),
-            NEXT_CURSOR);
+            NEXT_CURSOR,
+            TRUNCATED);
 
     static final Result SEASONS = Result.of(
             ID,

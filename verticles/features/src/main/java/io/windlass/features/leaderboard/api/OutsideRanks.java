@@ -10,10 +10,12 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Points;
 import io.windlass.features.leaderboard.core.Profile;
 import io.windlass.features.leaderboard.core.Season;
+import io.windlass.features.leaderboard.spread.RankPages;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.spi.ranks.SortedSets.Member;
@@ -58,14 +60,17 @@ final class OutsideRanks {
 
     static Finding<Leaderboards> top(Asked asked) {
         int limit = asked.request.number(LeaderboardFields.LIMIT, 100);
-        int from = asked.request.number(LeaderboardFields.CURSOR, 0);
+        // The engine finds members by their places only, so a key has the season and a place.
+        NumberKey cursor = LeaderboardFields.cursor(asked.request);
+        long place = cursor.numbers().stream().skip(1).findFirst().orElse((long) cursor.offset());
+        int from = (int) Math.max(0, Math.min(place, asked.header.total()));
         Header header = asked.header;
         return later(
                 onRead -> asked.sets.read(asked.request.tenant(), asked.set, asked.isAscending, from, limit, onRead),
                 (Stretch read) -> {
                     int next = from + read.members().size();
-                    boolean isLast = next >= header.total();
-                    return Answer.done(LeaderboardDocuments.page(header, entries(read), isLast ? 0 : next));
+                    Optional<String> key = RankPages.next(asked.request, header, next, () -> List.of((long) next));
+                    return Answer.done(LeaderboardDocuments.page(header, entries(read), key));
                 });
     }
 

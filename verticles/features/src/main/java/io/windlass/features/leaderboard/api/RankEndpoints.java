@@ -10,6 +10,7 @@ import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.spread.RankPages;
 import io.windlass.features.leaderboard.spread.SpreadRanks;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -138,6 +139,9 @@ public final class RankEndpoints {
             Reader reader,
             Outside outside,
             Function<SpreadRanks, Plan.Step<Leaderboards, Document>> spread) {
+        Function<Request, Optional<Long>> season = own.contains(LeaderboardFields.CURSOR)
+                ? LeaderboardFields::listedSeason
+                : request -> request.find(LeaderboardFields.SEASON);
         List<Field<?>> fields = Stream.of(
                         Stream.of(LeaderboardFields.ID), own.stream(), Stream.of(LeaderboardFields.SEASON))
                 .<Field<?>>flatMap(some -> some)
@@ -153,8 +157,9 @@ public final class RankEndpoints {
                 new Verb.Ask<>(
                         result,
                         request -> SpreadNames.has(request)
-                                ? Read.good(SpreadRanks.plan(request, request.find(LeaderboardFields.SEASON), spread))
-                                : Read.good(inquiry(request, inSeason(request, reader, outside)))));
+                                ? Read.good(SpreadRanks.plan(request, season.apply(request), spread))
+                                : Read.good(
+                                        inquiry(request, inSeason(request, season.apply(request), reader, outside)))));
     }
 
     private static Verb.Inquiry<Leaderboards> inquiry(Request request, Reader reader) {
@@ -175,9 +180,9 @@ public final class RankEndpoints {
         return new Finding.Found<>(Answer.rejected(rejection));
     }
 
-    private static Finder inSeason(Request request, Reader reader, Outside outside) {
+    private static Finder inSeason(Request request, Optional<Long> season, Reader reader, Outside outside) {
         return (state, now) -> {
-            Optional<Leaderboard> found = state.inSeason(now, request.find(LeaderboardFields.SEASON));
+            Optional<Leaderboard> found = state.inSeason(now, season);
             if (found.isEmpty()) {
                 return refused(LeaderboardRejection.SEASON_NOT_FOUND);
             }
@@ -212,11 +217,13 @@ public final class RankEndpoints {
 
     private static Answer top(Request request, Leaderboards state, Leaderboard leaderboard) {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        int from = request.number(LeaderboardFields.CURSOR, 0);
+        int from = RankPages.start(state, leaderboard, 0, LeaderboardFields.cursor(request));
         Header header = Header.of(state, leaderboard);
         List<Entry> entries = state.view().read(leaderboard, from, limit);
         int next = from + entries.size();
-        return Answer.done(LeaderboardDocuments.page(header, entries, next >= header.total() ? 0 : next));
+        Optional<String> cursor =
+                RankPages.next(request, header, next, () -> state.view().sortKey(leaderboard, 0, next - 1));
+        return Answer.done(LeaderboardDocuments.page(header, entries, cursor));
     }
 
     private static Answer standing(Request request, Leaderboards state, Leaderboard leaderboard) {

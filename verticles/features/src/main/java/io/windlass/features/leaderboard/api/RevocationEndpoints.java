@@ -73,8 +73,9 @@ public final class RevocationEndpoints {
         String user = request.get(LeaderboardFields.USER_PATH);
         ScoreHistory.Page page = new ScoreHistory.Page(
                 Player.of(request.tenant(), request.get(LeaderboardFields.ID), user),
-                request.find(LeaderboardFields.SEASON),
-                request.find(LeaderboardFields.CURSOR).orElse(0L),
+                LeaderboardFields.listedSeason(request),
+                LeaderboardFields.cursor(request),
+                LeaderboardFields.usesOffsets(request),
                 request.number(LeaderboardFields.LIMIT, 100));
         return Read.good(new Verb.Inquiry<>(SpreadNames.routeOf(request, user), page));
     }

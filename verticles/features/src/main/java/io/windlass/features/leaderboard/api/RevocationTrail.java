@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -10,86 +11,112 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Lists revocations by following their backward chain through the log of one partition or of all
- * partitions.
+ * Lists revocations by following their backward chain through the log of one partition or of all.
+ * The key of a page has the sequence of the next revocation in each of them.
  */
-final class RevocationTrail implements Plan<Leaderboards> {
-    private final Request request;
-    private final long from;
-    private final int limit;
+record RevocationTrail(Request request) implements Plan<Leaderboards> {
+    private static final long NEWEST = -1;
 
     private record Found(long timeNanos, Document document) {}
 
-    RevocationTrail(Request request) {
-        this.request = request;
-        this.from = request.find(LeaderboardFields.CURSOR).orElse(0L);
-        this.limit = request.number(LeaderboardFields.LIMIT, 100);
-    }
+    /** Revocations with their sequences, and then the sequence of the next one, or 0. */
+    private record Chain(List<Found> found, List<Long> sequences) {}
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
-        Id128 name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
-        IntStream indexes = SpreadNames.has(request)
-                ? IntStream.range(0, partitions)
-                : SpreadNames.routeOf(request, "").partition(partitions).stream();
-        return Plan.readEach(indexes, index -> new Follow(name, from + limit + 1))
-                .map(parts -> page(parts.stream()
-                        .flatMap(List::stream)
-                        .sorted(Comparator.comparingLong(Found::timeNanos).reversed())
-                        .toList()));
+        var name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
+        NumberKey cursor = LeaderboardFields.cursor(request);
+        int count = SpreadNames.has(request) ? partitions : 1;
+        int first = count == 1
+                ? SpreadNames.routeOf(request, "").partition(partitions).orElseThrow()
+                : 0;
+        IntStream indexes = IntStream.range(first, first + count);
+        if (LeaderboardFields.usesOffsets(request)) {
+            long end = (long) cursor.offset() + limit;
+            return Plan.readEach(indexes, index -> new Follow(name, end + 1))
+                    .map(parts -> atOffset(newestFirst(parts), cursor.offset(), end));
+        }
+        List<Long> starts = cursor.isOffset() ? Collections.nCopies(count, NEWEST) : cursor.numbers();
+        return starts.size() == count
+                ? Plan.readEach(indexes, index -> new ReadChain(name, starts.get(index - first), limit + 1L))
+                        .map(chains -> page(chains, limit))
+                : Plan.refuse(NumberKey.FOREIGN);
+    }
+
+    private static List<Document> newestFirst(List<List<Found>> parts) {
+        return parts.stream()
+                .flatMap(List::stream)
+                .sorted((one, other) -> Long.compare(other.timeNanos, one.timeNanos))
+                .map(Found::document)
+                .toList();
+    }
+
+    private static Answer page(List<Chain> chains, int limit) {
+        List<Document> all = newestFirst(chains.stream().map(Chain::found).toList());
+        List<Document> page = all.stream().limit(limit).toList();
+        List<Long> rest = new ArrayList<>();
+        for (Chain chain : chains) {
+            long shown = chain.found.stream()
+                    .map(Found::document)
+                    .takeWhile(page::contains)
+                    .count();
+            rest.add(chain.sequences.get((int) shown));
+        }
+        Optional<String> next = all.size() > limit ? Optional.of(NumberKey.text(rest)) : Optional.empty();
+        return Answer.done(LeaderboardDocuments.trail(page, next, next.isEmpty() && Collections.max(rest) > 0));
+    }
+
+    private static Answer atOffset(List<Document> all, int from, long end) {
+        Optional<String> next = all.size() > end ? Optional.of(Long.toString(end)) : Optional.empty();
+        return Answer.done(LeaderboardDocuments.trail(
+                all.stream().limit(end).skip(from).toList(), next, /* isTruncated= */ false));
     }
 
     private record Follow(Id128 leaderboard, long most) implements Lookup<Leaderboards, List<Found>> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<List<Found>> found) {
+            return new ReadChain(leaderboard, NEWEST, most).ask(state, now, chain -> found.accept(chain.found));
+        }
+    }
+
+    private record ReadChain(Id128 leaderboard, long start, long most) implements Lookup<Leaderboards, Chain> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Chain> found) {
+            Chain chain = new Chain(new ArrayList<>(), new ArrayList<>());
             return state.find(leaderboard)
-                    .map(row -> read(row.revokedAt(), new ArrayList<>(), found))
+                    .map(row -> read(row.number(), start == NEWEST ? row.revokedAt() : start, chain, found))
                     .orElse(new Finding.Found<>(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }
 
-        private Finding<Leaderboards> read(long sequence, List<Found> all, Consumer<List<Found>> found) {
-            Supplier<Answer> end = () -> {
-                found.accept(all);
-                return Answer.done(out -> {});
-            };
-            if (sequence == 0 || all.size() == most) {
-                return new Finding.Found<>(end.get());
+        private Finding<Leaderboards> read(long board, long sequence, Chain chain, Consumer<Chain> found) {
+            chain.sequences.add(sequence);
+            found.accept(chain);
+            if (sequence == 0 || chain.found.size() == most) {
+                return Lookup.done();
             }
             return new Finding.Logged<>(
                     sequence,
                     (state, event, moment) -> {
-                        ScoresRevoked revoked = (ScoresRevoked) event;
-                        all.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
-                        return read(revoked.cause().revokedAt(), all, found);
+                        if (!(event instanceof ScoresRevoked revoked) || revoked.leaderboard() != board) {
+                            return new Finding.Found<>(NumberKey.FOREIGN);
+                        }
+                        chain.found.add(new Found(moment.timeNanos(), revoked.document(state, moment)));
+                        return read(board, revoked.cause().revokedAt(), chain, found);
                     },
-                    Optional.of(end));
+                    Optional.of(() -> Plan.OK));
         }
-    }
-
-    private Answer page(List<Found> all) {
-        long next = from + limit;
-        List<Document> entries =
-                all.stream().skip(from).limit(limit).map(Found::document).toList();
-        boolean isLast = all.size() <= next;
-        return Answer.done(out -> {
-            out.list("entries", entries);
-            if (isLast) {
-                out.absent("next_cursor");
-            } else {
-                out.text("next_cursor", Long.toString(next));
-            }
-        });
     }
 }

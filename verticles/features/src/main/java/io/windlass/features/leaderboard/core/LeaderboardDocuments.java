@@ -4,6 +4,7 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
 import java.util.ArrayList;
@@ -157,17 +158,13 @@ public final class LeaderboardDocuments {
     /**
      * A page of members, best first.
      *
-     * @param next the offset of the next page, or 0 on the last page
+     * @param next the cursor of the next page
      */
-    public static Document page(Header header, List<Entry> entries, int next) {
+    public static Document page(Header header, List<Entry> entries, Optional<String> next) {
         return out -> {
             header.write(out);
             out.list("entries", entries(entries));
-            if (next == 0) {
-                out.absent("next_cursor");
-            } else {
-                out.text("next_cursor", Integer.toString(next));
-            }
+            Pages.write(out, next);
         };
     }
 
@@ -234,5 +231,16 @@ public final class LeaderboardDocuments {
 
     public static List<Document> entries(List<Entry> entries) {
         return entries.stream().map(LeaderboardDocuments::entry).toList();
+    }
+
+    /** A page of events; {@code isTruncated} if the log no longer has the older ones. */
+    public static Document trail(List<Document> entries, Optional<String> next, boolean isTruncated) {
+        return out -> {
+            out.list("entries", entries);
+            Pages.write(out, next);
+            if (isTruncated) {
+                out.flag("truncated", true);
+            }
+        };
     }
 }

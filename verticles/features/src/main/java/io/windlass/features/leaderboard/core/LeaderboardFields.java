@@ -2,15 +2,19 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.FieldTypes;
+import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
@@ -93,7 +97,11 @@ public final class LeaderboardFields {
     public static final Field<String> USER_PATH = Field.path("user", ID_TYPE, "u1");
     public static final Field<String> USER_QUERY = Field.optionalQuery("user", ID_TYPE, "u1");
     public static final Field<Long> LIMIT = Field.optionalQuery("limit", FieldTypes.digits(1, LIMIT_MAX), "10");
-    public static final Field<Long> CURSOR = Field.optionalQuery("cursor", FieldTypes.cursor(), "10");
+    public static final Field<NumberKey> CURSOR = Field.optionalQuery("cursor", FieldTypes.cursor(), "10");
+    public static final Malformed OFFSET_TOO_DEEP = new Malformed(
+            FieldType.INVALID_FIELD,
+            CURSOR.name(),
+            "an offset reaches 10,000 members: begin without a cursor, once all nodes are upgraded");
     public static final Field<Long> SIDE = Field.optionalQuery("n", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
     public static final Field<Long> TOP = Field.optionalQuery("top", FieldTypes.digits(0, LIMIT_MAX), "10");
     public static final Field<Long> AROUND = Field.optionalQuery("around", FieldTypes.digits(0, LIMIT_MAX / 2), "4");
@@ -107,6 +115,20 @@ public final class LeaderboardFields {
     public static final Field<String> REASON = Field.body("reason", FieldTypes.words(500), "aimbot");
 
     private LeaderboardFields() {}
+
+    public static NumberKey cursor(Request request) {
+        return request.find(CURSOR).orElse(NumberKey.FIRST);
+    }
+
+    /** Whether a list goes by offsets: it has begun so, or some nodes know no keys yet. */
+    public static boolean usesOffsets(Request request) {
+        return request.find(CURSOR).map(NumberKey::isOffset).orElse(!request.writes(Pages.FORMAT));
+    }
+
+    /** The season of a list. A key begins with it, so that the list outlasts the season's end. */
+    public static Optional<Long> listedSeason(Request request) {
+        return cursor(request).numbers().stream().findFirst().or(() -> request.find(SEASON));
+    }
 
     /** Parses a log position, {@code partition:sequence}, into a moment with time 0. */
     private static final class PositionType implements FieldType<Moment> {

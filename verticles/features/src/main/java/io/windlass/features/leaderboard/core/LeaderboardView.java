@@ -211,6 +211,14 @@ public final class LeaderboardView implements RowFollower {
         return row;
     }
 
+    /** Numbers that rise with the places, as {@link BySecondPoints} has them; partitions break ties first. */
+    public List<Long> sortKey(Leaderboard leaderboard, long partition, int place) {
+        int row = ranking(leaderboard.season()).memberAt(place);
+        long reached = scores.wordAt(row, Score.REACHED_AT);
+        long second = Score.merit(scores.wordAt(row, Score.SECOND), reached);
+        return List.of(~merit(row), partition, ~second, reached, (long) row);
+    }
+
     /** The number of changes of a leaderboard. */
     public long changes(Leaderboard leaderboard) {
         return ranking(leaderboard.season()).changes();

@@ -13,6 +13,7 @@ import io.windlass.kernel.rule.NamedRow;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.table.ByteStore;
 import io.windlass.kernel.table.Key;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.Rows;
 import io.windlass.kernel.table.TableSource;
@@ -47,6 +48,8 @@ public final class Leaderboards {
             Winners.Tally.ROWS,
             Winners.Unsent.ROWS);
 
+    public final NameIndex<Leaderboard> byName = new NameIndex<>(
+            row -> Optional.of(leaderboard(row + 1L)).filter(one -> !one.isDeleted()), Leaderboard::tenant, this::idOf);
     private final Rows<Leaderboard> leaderboards;
     private final Leaderboard.Finder finder;
 
@@ -91,6 +94,7 @@ public final class Leaderboards {
         this.winners = new Winners(this, source);
         this.keys = new Keyspace(source);
         leaderboards.follow(ends);
+        leaderboards.follow(byName);
         closedSeasons.follow(closed);
     }
 

@@ -119,6 +119,10 @@ final class Ranking {
         return all.place(score, member);
     }
 
+    int memberAt(int place) {
+        return all.memberAt(place);
+    }
+
     /** Counts the members with a higher score than {@code score}. */
     int above(long score) {
         return all.above(score);

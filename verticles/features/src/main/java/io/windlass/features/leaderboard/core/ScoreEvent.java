@@ -4,4 +4,7 @@ package io.windlass.features.leaderboard.core;
 sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
     /** The score of a player before this event. */
     Held before(Player player);
+
+    /** Whether it has changed the score of a player in the season of {@code board}. */
+    boolean concerns(Leaderboard board, Player player);
 }

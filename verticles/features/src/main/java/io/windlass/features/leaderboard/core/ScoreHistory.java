@@ -4,6 +4,7 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Question;
 import io.windlass.kernel.rule.Moment;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Finds a user's score before a given event by following the user's score events backwards through
@@ -40,31 +42,51 @@ public final class ScoreHistory implements Question<Leaderboards> {
      * log does.
      *
      * @param season the ordinal of the season; empty for the current one
-     * @param skipped the number of reports on earlier pages
+     * @param cursor its key has the season and the sequence of the last report
      */
-    public record Page(Player player, Optional<Long> season, long skipped, int limit)
+    public record Page(Player player, Optional<Long> season, NumberKey cursor, boolean usesOffsets, int limit)
             implements Question<Leaderboards> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
-            return fromScore(committed, player, season, (row, held) -> read(held, 0, new ArrayList<>()));
+            return fromScore(
+                    committed,
+                    player,
+                    season,
+                    (row, held) -> cursor.isOffset() ? read(row, held, 0, new ArrayList<>()) : resume(row));
         }
 
-        private Finding<Leaderboards> read(Held held, long passed, List<Document> entries) {
+        private Finding<Leaderboards> resume(Leaderboard row) {
+            return new Finding.Logged<>(
+                    cursor.numbers().get(cursor.numbers().size() - 1),
+                    (state, event, moment) -> event instanceof ScoreEvent last && last.concerns(row, player)
+                            ? read(row, last.before(player), 0, new ArrayList<>())
+                            : new Finding.Found<>(NumberKey.FOREIGN));
+        }
+
+        private Finding<Leaderboards> read(Leaderboard row, Held held, long passed, List<Document> entries) {
+            Supplier<Answer> end =
+                    () -> Answer.done(LeaderboardDocuments.trail(entries, Optional.empty(), !held.isNothing()));
             if (held.isNothing()) {
-                return new Finding.Found<>(answer(entries, false));
+                return new Finding.Found<>(end.get());
             }
             return new Finding.Logged<>(
                     held.since(),
                     (state, event, moment) -> {
-                        if (entries.size() == limit) {
-                            return new Finding.Found<>(answer(entries, true));
-                        }
-                        if (passed >= skipped) {
+                        if (passed >= cursor.offset()) {
                             entries.add(entry(held.points(), moment));
                         }
-                        return read(((ScoreEvent) event).before(player), passed + 1, entries);
+                        Held before = ((ScoreEvent) event).before(player);
+                        if (entries.size() < limit || before.isNothing()) {
+                            return read(row, before, passed + 1, entries);
+                        }
+                        long ordinal = state.season(row.season()).ordinal();
+                        String next = usesOffsets
+                                ? Long.toString(passed + 1)
+                                : NumberKey.text(List.of(ordinal, held.since()));
+                        return new Finding.Found<>(Answer.done(
+                                LeaderboardDocuments.trail(entries, Optional.of(next), /* isTruncated= */ false)));
                     },
-                    Optional.of(() -> answer(entries, false)));
+                    Optional.of(end));
         }
 
         private static Document entry(Points points, Moment moment) {
@@ -74,17 +96,6 @@ public final class ScoreHistory implements Question<Leaderboards> {
                 out.text("position", moment.position());
                 out.text("reported_at", Timestamps.format(moment.timeNanos()));
             };
-        }
-
-        private Answer answer(List<Document> entries, boolean hasMore) {
-            return Answer.done(out -> {
-                out.list("entries", entries);
-                if (hasMore) {
-                    out.text("next_cursor", Long.toString(skipped + limit));
-                } else {
-                    out.absent("next_cursor");
-                }
-            });
         }
     }
 

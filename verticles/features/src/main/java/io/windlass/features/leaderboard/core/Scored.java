@@ -125,4 +125,9 @@ public record Scored(
     private String userOf(Leaderboards state) {
         return user.or(() -> state.row(member).map(state::userOf)).orElse("");
     }
+
+    @Override
+    public boolean concerns(Leaderboard board, Player player) {
+        return member.equals(board.member(player));
+    }
 }

@@ -77,4 +77,9 @@ record ScoresPut(long result, @Width(4) long season, PutScores cause, List<Score
                         player(change), committed.season(season), Optional.of(change.after())))
                 .toList();
     }
+
+    @Override
+    public boolean concerns(Leaderboard board, Player player) {
+        return season == board.season() && changes.stream().map(this::player).anyMatch(player::equals);
+    }
 }

@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,7 +24,7 @@ import java.util.function.Function;
  * Tied members are listed in partition order.
  */
 public final class SpreadRanks {
-    /** The maximum paging depth: for the last page, every partition reads this many entries. */
+    /** The maximum offset: for the last page, every partition reads this many entries. */
     private static final int LISTED_MAX = 10_000;
 
     private final Request request;
@@ -45,14 +46,44 @@ public final class SpreadRanks {
     }
 
     public Step<Leaderboards, Document> top() {
-        int from = Math.min(request.number(LeaderboardFields.CURSOR, 0), LISTED_MAX);
-        return best(Math.min(from + request.number(LeaderboardFields.LIMIT, 100), LISTED_MAX))
-                .map(best -> {
-                    List<Entry> page = best.entries().stream().skip(from).toList();
-                    int next = from + page.size();
-                    return LeaderboardDocuments.page(
-                            best.header(), page, next >= Math.min(best.header().total(), LISTED_MAX) ? 0 : next);
-                });
+        var cursor = LeaderboardFields.cursor(request);
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
+        return LeaderboardFields.usesOffsets(request)
+                ? atOffset(cursor.offset(), limit)
+                : query.readAll(partition -> new SpreadReaders.ReadSlice(partition, cursor, limit))
+                        .then(slices -> page(slices, limit));
+    }
+
+    private Step<Leaderboards, Document> page(List<SpreadReaders.Slice> slices, int limit) {
+        var header = slices.stream()
+                .map(SpreadReaders.Slice::header)
+                .reduce(LeaderboardDocuments.Header::and)
+                .orElseThrow();
+        int from = slices.stream().mapToInt(SpreadReaders.Slice::from).sum();
+        List<SpreadReaders.Keyed> members = slices.stream()
+                .flatMap(slice -> slice.members().stream())
+                .sorted(Comparator.comparing(SpreadReaders.Keyed::key, RankPages.ORDER))
+                .limit(limit)
+                .toList();
+        Optional<String> next = RankPages.next(
+                request,
+                header,
+                from + members.size(),
+                () -> members.get(members.size() - 1).key());
+        List<Entry> entries = members.stream().map(SpreadReaders.Keyed::entry).toList();
+        Step<Leaderboards, List<Entry>> ranked =
+                from == 0 ? Plan.done(Entry.fromTheTop(entries, isAscending)) : rank(entries);
+        return ranked.map(page -> LeaderboardDocuments.page(header, page, next));
+    }
+
+    private Step<Leaderboards, Document> atOffset(int from, int limit) {
+        return best((int) Math.min((long) from + limit, LISTED_MAX)).then(best -> {
+            List<Entry> page = best.entries().stream().skip(from).toList();
+            Optional<String> next = RankPages.next(request, best.header(), from + page.size(), List::of);
+            return page.isEmpty() && next.isPresent()
+                    ? Plan.refuse(LeaderboardFields.OFFSET_TOO_DEEP)
+                    : Plan.done(LeaderboardDocuments.page(best.header(), page, next));
+        });
     }
 
     public Step<Leaderboards, Document> standing() {

@@ -8,6 +8,8 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
+import io.windlass.kernel.field.NumberKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +103,23 @@ final class SpreadReaders {
             Map<Long, Long> above = new TreeMap<>();
             scores.forEach(score -> above.put(score, (long) state.view().above(there, score)));
             return above;
+        }
+    }
+
+    record Keyed(List<Long> key, Entry entry) {}
+
+    /** The members of this part that follow a cursor, and the number before them. */
+    record Slice(Header header, int from, List<Keyed> members) {}
+
+    record ReadSlice(int partition, NumberKey cursor, int limit) implements Reader<Slice> {
+        @Override
+        public Slice read(Leaderboards state, Leaderboard there) {
+            int from = RankPages.start(state, there, partition, cursor);
+            List<Keyed> members = new ArrayList<>();
+            for (Entry entry : state.view().read(there, from, limit)) {
+                members.add(new Keyed(state.view().sortKey(there, partition, from + members.size()), entry));
+            }
+            return new Slice(Header.of(state, there), from, members);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.windlass.features.payment.rules.Listing;
 import io.windlass.features.payment.state.Dispute;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -18,15 +19,14 @@ record ListDisputes(
         @Property(value = "Only disputes of this payment.", example = "p-1")
         Optional<String> paymentId,
 
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor)
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
         implements Listing<Dispute, Dispute.Shown> {
     /** A page of disputes. */
     record DisputeList(
             @Property("The disputes, newest first.") List<Dispute.Shown> disputes,
 
-            @Property(value = "The cursor of the next page.", example = "dp_1")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override

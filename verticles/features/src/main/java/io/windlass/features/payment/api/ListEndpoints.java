@@ -5,8 +5,7 @@ import io.windlass.features.payment.rules.ListWalk;
 import io.windlass.features.payment.rules.Listing;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.endpoint.Endpoint;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.record.RecordRequest;
 import java.util.List;
@@ -41,17 +40,8 @@ final class ListEndpoints {
 
     private static <R, T, L extends Listing<R, T>> Endpoint<Payments> walks(
             int number, String path, String summary, Class<L> listing, Class<? extends Record> page) {
-        RecordRequest<L> form = RecordRequest.of(listing, Endpoint.Method.GET, path);
-        return new Endpoint<>(
-                number,
-                Endpoint.Method.GET,
-                path,
-                Endpoint.Scope.READ,
-                summary,
-                form.fields(),
-                Optional.empty(),
-                new Verb.Ask<>(
-                        RecordEndpoint.result(page), request -> Read.good(new ListWalk<R, T>(form.read(request)))));
+        return RecordEndpoint.get(number, path, Endpoint.Scope.READ, summary)
+                .reads(listing, page, (list, request) -> new ListWalk<R, T>(list));
     }
 
     private static Endpoint<Payments> sellers(String path) {
@@ -64,6 +54,6 @@ final class ListEndpoints {
                 "Lists sellers by id",
                 form.fields(),
                 Optional.empty(),
-                new Verb.Scan<>(RecordEndpoint.result(ListSellers.SellerList.class), form::read));
+                Pages.indexed(RecordEndpoint.result(ListSellers.SellerList.class), form::read));
     }
 }

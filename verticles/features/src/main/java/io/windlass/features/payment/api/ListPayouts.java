@@ -4,6 +4,7 @@ import io.windlass.features.payment.rules.Listing;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Payout;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -18,16 +19,14 @@ record ListPayouts(
         @Property(value = "Only payouts to this seller.", example = "s1")
         Optional<String> sellerId,
 
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor)
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
         implements Listing<Payout, Payout.Shown> {
     /** A page of payouts. */
     record PayoutList(
             @Property("The payouts, newest first.") List<Payout.Shown> payouts,
 
-            @Property(value = "The cursor of the next page.", example = "out-1")
-            Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     @Override
     public Listing.Range<Payout> range(Payments committed) {

@@ -7,6 +7,7 @@ import io.windlass.features.payment.state.Refund;
 import io.windlass.features.payment.state.RefundStanding;
 import io.windlass.features.payment.state.SettlementItem;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -22,16 +23,14 @@ record ListRefunds(
         Optional<String> paymentId,
 
         ListPayments.Period period,
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor)
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
         implements Listing<SettlementItem, Refund.Shown> {
     /** A page of refunds. */
     record RefundList(
             @Property("The refunds, newest first.") List<Refund.Shown> refunds,
 
-            @Property(value = "The cursor of the next page.", example = "r-1")
-            Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     @Override
     public Listing.Range<SettlementItem> range(Payments committed) {

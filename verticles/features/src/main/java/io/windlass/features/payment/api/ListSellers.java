@@ -1,10 +1,12 @@
 package io.windlass.features.payment.api;
 
-import io.windlass.features.payment.rules.Listing;
+import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.payment.state.StripeTransfer;
 import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.query.Survey;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -18,18 +20,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Lists the sellers of a tenant by id. They have no index, so a worker reads them. */
+/** Lists the sellers of a tenant by id. */
 record ListSellers(
         @Tenant int tenant,
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor) implements Survey<List<Seller.Shown>> {
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
+        implements Survey<List<Seller.Shown>>, RowLookup<Payments, List<Seller.Shown>> {
     /** A page of sellers. */
     record SellerList(
             @Property("The sellers, by id.") List<Seller.Shown> sellers,
 
-            @Property(value = "The cursor of the next page.", example = "s1")
-            Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
+
+    @Override
+    public List<Seller.Shown> read(Payments committed, Moment now) {
+        return committed
+                .sellersByName
+                .after(tenant, Optional.empty(), cursor)
+                .map(seller -> seller.shown(committed))
+                .limit(limit + 1L)
+                .toList();
+    }
 
     @Override
     public List<Seller.Shown> part(Cut cut, Moment moment) {
@@ -58,8 +69,7 @@ record ListSellers(
     @Override
     public Answer join(List<List<Seller.Shown>> parts) {
         List<Seller.Shown> all = parts.stream().flatMap(List::stream).toList();
-        Optional<String> next =
-                all.size() > limit ? Optional.of(all.get(limit - 1).id().sellerId()) : Optional.empty();
+        Optional<String> next = Pages.next(all, limit, one -> one.id().sellerId());
         return Answer.done(new SellerList(all.stream().limit(limit).toList(), next));
     }
 }

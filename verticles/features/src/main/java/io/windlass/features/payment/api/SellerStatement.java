@@ -10,6 +10,7 @@ import io.windlass.features.payment.state.Payments;
 import io.windlass.features.payment.state.Seller;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import java.util.List;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 record SellerStatement(
         Seller.Id seller,
         ListPayments.Period period,
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor) implements Listing<Payment, SellerStatement.OrderLine> {
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor) implements Listing<Payment, SellerStatement.OrderLine> {
     @Override
     public int tenant() {
         return seller.tenant();
@@ -32,9 +33,7 @@ record SellerStatement(
     record OrderLines(
             @Property("The orders, newest first.") List<OrderLine> orders,
 
-            @Property(value = "The cursor of the next page.", example = "p-1")
-            Optional<String> nextCursor)
-            implements RecordDocument {}
+            @Pages.Next Optional<String> nextCursor) implements RecordDocument {}
 
     /** An order with its part of the seller's balance. */
     record OrderLine(

@@ -75,11 +75,9 @@ public sealed interface BookQuestion extends Question<Payments> {
     record ListReconciliations(
             @Tenant int tenant,
 
-            @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "100")
-            int limit,
+            @Pages.Limit int limit,
 
-            @Pages.NumberCursor Optional<String> cursor)
-            implements BookQuestion {
+            @Pages.NumberCursor Optional<String> cursor) implements BookQuestion {
         @Override
         public Finding<Payments> ask(Payments committed, Moment now) {
             List<Reconciliation> found = committed.reconciliations.byTenant.descending(
@@ -94,7 +92,6 @@ public sealed interface BookQuestion extends Question<Payments> {
     record ReconciliationList(
             @Property("The reconciliations, newest first.") List<Reconciliation.Shown> reconciliations,
 
-            @Property(value = "The cursor of the next page.", example = "17")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 }

@@ -8,6 +8,7 @@ import io.windlass.features.payment.state.UtcDay;
 import io.windlass.features.wallet.orders.Denomination;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.GroupIndex;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.Tenant;
@@ -25,8 +26,8 @@ public record ListPayments(
         Optional<String> buyer,
 
         Period period,
-        @Listing.Limit int limit,
-        @Listing.Cursor Optional<String> cursor)
+        @Pages.Limit int limit,
+        @Pages.Cursor Optional<String> cursor)
         implements Listing<Payment, ListPayments.ListedPayment> {
     /** The times of creation that a list is limited to. */
     public record Period(
@@ -62,8 +63,7 @@ public record ListPayments(
     public record PaymentList(
             @Property("The payments, newest first.") List<ListedPayment> payments,
 
-            @Property(value = "The cursor of the next page.", example = "p-1")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     /** A payment without its orders and attempts. */

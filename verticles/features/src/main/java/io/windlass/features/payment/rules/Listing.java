@@ -4,11 +4,6 @@ import io.windlass.features.payment.state.PaymentRejection;
 import io.windlass.features.payment.state.Payments;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.record.GroupIndex;
-import io.windlass.kernel.record.Property;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,17 +14,6 @@ import java.util.Optional;
  * @param <T> an item of the page
  */
 public interface Listing<R, T> {
-    /** The size of a page. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target(ElementType.RECORD_COMPONENT)
-    @Property(value = "The page size.", example = "100", min = 1, max = 1_000, defaultValue = "100")
-    @interface Limit {}
-
-    /** The start of a page. */
-    @Retention(RetentionPolicy.RUNTIME)
-    @Target(ElementType.RECORD_COMPONENT)
-    @Property(value = "The next_cursor of the previous page.", example = "p-1")
-    @interface Cursor {}
 
     int tenant();
 

@@ -15,6 +15,7 @@ import io.windlass.kernel.record.RecordTable;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
@@ -71,6 +72,7 @@ public final class Payments implements ChannelState, ArchiveState {
             .toList();
 
     public final Records<Seller.Id, Seller> sellers;
+    public final NameIndex<Seller> sellersByName;
     public final Records<Seller.Id, Seller.Closed> closedSellers;
     public final Records<Payment.Id, Payment> payments;
     public final Records<Order.Id, Order.Place> places;
@@ -126,6 +128,8 @@ public final class Payments implements ChannelState, ArchiveState {
         TableSource source = archive.tables();
         this.settings = settings;
         this.sellers = Seller.ROWS.in(source);
+        this.sellersByName =
+                sellers.namedBy(row -> row.id().tenant(), row -> row.id().sellerId());
         this.closedSellers = Seller.Closed.ROWS.in(source);
         this.payments = Payment.ROWS.in(source);
         this.places = Order.Place.ROWS.in(source);

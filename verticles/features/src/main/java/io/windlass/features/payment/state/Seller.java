@@ -60,9 +60,7 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
 
     /** A seller as a GET answers with it. */
     public static Optional<Document> find(Payments state, Id id) {
-        return state.sellers
-                .find(id)
-                .map(one -> one.shown(StripeTransfer.destination(state, id), state.closedSellers.contains(id)));
+        return state.sellers.find(id).map(one -> one.shown(state));
     }
 
     /** The balances of a seller. */
@@ -106,6 +104,10 @@ public record Seller(Id id, String name, Denomination money, int fee, long pendi
             String payable,
 
             @Property(value = "Paid out.", example = "0.00") String paidOut) {}
+
+    public Shown shown(Payments state) {
+        return shown(StripeTransfer.destination(state, id), state.closedSellers.contains(id));
+    }
 
     public Shown shown(String stripeAccount, boolean isClosed) {
         String percent = Integer.toString(fee / PERCENT);

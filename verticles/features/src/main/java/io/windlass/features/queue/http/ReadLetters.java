@@ -13,6 +13,7 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Moment;
@@ -60,12 +61,7 @@ public final class ReadLetters implements Plan<Topics> {
                     defaultValue = "20")
             int limit,
 
-            @Property(
-                    value = "The next_cursor of the previous page.",
-                    example = "7",
-                    pattern = "^[0-9]{1,18}$",
-                    max = 18)
-            Optional<String> cursor) {
+            @Pages.NumberCursor Optional<String> cursor) {
         /** The letters of the page, and one more if there is a next page. */
         public List<DeadLetter> letters(Topics committed) {
             long after = cursor.map(Long::parseLong).orElse(0L);
@@ -110,8 +106,7 @@ public final class ReadLetters implements Plan<Topics> {
             @Property("The dead letters with their consumer groups.")
             List<Told> messages,
 
-            @Property(value = "The cursor of the next page; null on the last page.", example = "7")
-            Optional<String> nextCursor)
+            @Pages.Next Optional<String> nextCursor)
             implements RecordDocument {}
 
     @Override

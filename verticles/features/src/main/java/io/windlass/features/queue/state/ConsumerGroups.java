@@ -6,6 +6,7 @@ import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.spi.queue.Broker;
 import io.windlass.kernel.spi.queue.ReaderGroups;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ public final class ConsumerGroups {
     static final List<RowType<?>> TABLES = List.of(Group.ROWS, GroupMember.ROWS, Progress.ROWS);
 
     public final Records<Group.Id, Group> groups;
+    public final NameIndex<Group> groupsByName;
     public final Records<GroupMember.Id, GroupMember> members;
     public final Records<Progress.Id, Progress> progress;
     public final Records<Progress.Id, OpenKeys> openKeys;
@@ -37,6 +39,8 @@ public final class ConsumerGroups {
     ConsumerGroups(TableSource source, Topics topics) {
         this.topics = topics;
         this.groups = Group.ROWS.in(source);
+        this.groupsByName =
+                groups.namedBy(row -> row.id().tenant(), row -> row.id().group());
         this.members = GroupMember.ROWS.in(source);
         this.progress = Progress.ROWS.in(source);
         this.openKeys = OpenKeys.ROWS.in(source);

@@ -4,6 +4,7 @@ import io.windlass.features.queue.batch.Batch;
 import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.spi.queue.Broker;
+import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class Topics {
     private static final int TRIMMED_MAX = 4_096;
 
     public final Records<Topic.Id, Topic> topics;
+    public final NameIndex<Topic> topicsByName;
     public final Records<SentId.Id, SentId> sentIds;
     public final Records<Delayed.Id, Delayed> delayed;
     public final Records<Producer.Id, Producer> producers;
@@ -72,6 +74,8 @@ public final class Topics {
 
     public Topics(TableSource source) {
         this.topics = Topic.ROWS.in(source);
+        this.topicsByName =
+                topics.namedBy(row -> row.id().tenant(), row -> row.id().topic());
         this.counters = Counter.ROWS.in(source);
         this.lanes = TopicPartition.ROWS.in(source);
 

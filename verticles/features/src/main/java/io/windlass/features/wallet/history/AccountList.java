@@ -10,6 +10,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -108,7 +109,7 @@ public final class AccountList implements Plan<Wallets> {
         striped.keySet().forEach(index -> found.set(index, sums.next().document()));
         return Answer.done(out -> {
             out.list("accounts", found);
-            WalletDocuments.textOrNull(out, "next_cursor", next);
+            Pages.write(out, next);
         });
     }
 }

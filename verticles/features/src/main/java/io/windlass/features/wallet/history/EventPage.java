@@ -3,7 +3,6 @@ package io.windlass.features.wallet.history;
 import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.history.EventScan.Part;
 import io.windlass.features.wallet.history.EventScan.Placed;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -11,6 +10,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.query.EventFilter;
 import io.windlass.kernel.query.LoggedEvents;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
 import java.util.ArrayList;
@@ -140,7 +140,7 @@ public final class EventPage implements Plan<Wallets> {
         return out -> {
             out.list(form.list(), rows);
             out.text("cut", cut.text());
-            WalletDocuments.textOrNull(out, "next_cursor", next);
+            Pages.write(out, next);
         };
     }
 }

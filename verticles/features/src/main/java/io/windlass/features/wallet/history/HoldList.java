@@ -4,12 +4,12 @@ import io.windlass.base.wire.Id128;
 import io.windlass.features.wallet.holds.Hold;
 import io.windlass.features.wallet.holds.HoldDocument;
 import io.windlass.features.wallet.holds.Holds;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.query.RowLookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,7 +98,7 @@ public final class HoldList implements Plan<Wallets> {
         Optional<String> cursor = reached < last ? Optional.of(Long.toHexString(reached + 1)) : Optional.empty();
         return Plan.done(Answer.done(out -> {
             out.list("holds", holds);
-            WalletDocuments.textOrNull(out, "next_cursor", cursor);
+            Pages.write(out, cursor);
         }));
     }
 }

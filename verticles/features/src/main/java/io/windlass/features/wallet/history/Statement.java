@@ -5,7 +5,6 @@ import io.windlass.base.wire.Timestamps;
 import io.windlass.features.wallet.history.AccountTrail.Stop;
 import io.windlass.features.wallet.ledger.Currency;
 import io.windlass.features.wallet.ledger.WalletAccount;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
@@ -14,6 +13,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.LoggedEvents;
 import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -168,7 +168,7 @@ public record Statement(int tenant, String accountId, StatementCursor place, int
             out.object("opening", page.opening.document(currency));
             out.list("rows", rows);
             out.object("closing", page.closing.document(currency));
-            WalletDocuments.textOrNull(out, "next_cursor", next);
+            Pages.write(out, next);
         };
     }
 }

@@ -3,7 +3,6 @@ package io.windlass.features.wallet.history;
 import io.windlass.features.wallet.history.StripeEvents.Row;
 import io.windlass.features.wallet.ledger.AccountId;
 import io.windlass.features.wallet.ledger.Currency;
-import io.windlass.features.wallet.ledger.WalletDocuments;
 import io.windlass.features.wallet.ledger.WalletFields;
 import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
@@ -13,6 +12,7 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -82,7 +82,7 @@ public final class StripedStatement implements Plan<Wallets> {
             out.object("opening", first);
             out.list("rows", page);
             out.object("closing", last);
-            WalletDocuments.textOrNull(out, "next_cursor", next);
+            Pages.write(out, next);
         });
     }
 

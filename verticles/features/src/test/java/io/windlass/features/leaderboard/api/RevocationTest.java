@@ -90,7 +90,7 @@ class RevocationTest {
         assertTrue(trail.contains("\"lost_score\":1110"), trail);
         assertTrue(trail.contains("\"lost_score\":110"), trail);
         assertTrue(trail.contains("\"reason\":\"aimbot\""), trail);
-        String first = boards.call("GET " + BOARD + "/revocations", "id", "chess", "limit", "1");
+        String first = boards.call("GET " + BOARD + "/revocations", "id", "chess", "limit", "1", "cursor", "0");
         assertTrue(first.contains("\"next_cursor\":\"1\""), first);
         String second = boards.call("GET " + BOARD + "/revocations", "id", "chess", "limit", "1", "cursor", "1");
         assertTrue(second.contains("\"lost_score\":1110"), second);

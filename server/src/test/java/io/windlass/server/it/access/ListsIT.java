@@ -1,0 +1,277 @@
+package io.windlass.server.it.access;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.windlass.base.client.Await;
+import io.windlass.server.it.harness.Client;
+import io.windlass.server.it.harness.Got;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Walks every paged route of the OpenAPI document, with items in all of them, on two partitions. */
+class ListsIT {
+    private static final LocalDate DAY = LocalDate.now(ZoneOffset.UTC).plusDays(9);
+
+    /** Two values of each filter; the first one matches the items. */
+    private static final Map<String, List<String>> FILTERS = Map.of(
+            "prefix",
+            List.of("w", "x"),
+            "order",
+            List.of("desc", "asc"),
+            "season",
+            List.of("1", "2"),
+            "buyer",
+            List.of("w1", "w2"),
+            "seller_id",
+            List.of("w1", "w2"),
+            "category",
+            List.of("cafe", "bar"),
+            "types",
+            List.of("transfer.succeeded", "account.opened"),
+            "email",
+            List.of("a@example.org", "b@example.org"));
+
+    @TempDir
+    private static Path data;
+
+    private static KeyedNode node;
+    private static Client http;
+    private static JsonNode paths;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = new KeyedNode(
+                data,
+                launch -> launch.with("groups.money.partitions=2")
+                        .with("groups.live.partitions=2")
+                        .with("groups.queue.partitions=2"));
+        http = node.owner();
+        paths = http.get("/openapi.json").json().get("paths");
+        send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
+        send("PUT /v1/receivers/ops", "{'email':{'to':['a@example.org']}}");
+        for (String id : List.of("w1", "w2", "w3")) {
+            addMoney(id);
+            addDefinitions(id);
+            addOthers(id);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    private static void addMoney(String id) {
+        send("PUT /v1/accounts/" + id, "{'currency':'USD'}");
+        String moved = "{'transaction_id':'%s','from_account':'%s','to_account':'%s','amount':'1','currency':'USD'}";
+        send("POST /v1/transfers", moved.formatted(id, "bank", "w1"));
+        send("POST /v1/holds", moved.formatted(id, "w1", "bank"));
+        send("PUT /v1/sellers/" + id, "{'name':'S','currency':'USD'}");
+        send(
+                "POST /v1/payments",
+                "{'payment_id':'" + id + "','buyer':'w1','return_url':'https://shop.example/','orders':[{'order_id':'"
+                        + id + "','seller_id':'w1','amount':'30.00','currency':'USD'}]}");
+        send("POST /sandbox/payments/" + id + "/pay", "{'card':'pays'}");
+        Await.untilAsserted(() -> http.get("/v1/payments/" + id).has("/status", "SUCCEEDED"));
+        send(
+                "POST /v1/payments/" + id + "/refunds",
+                "{'refund_id':'%1$s','order_id':'%1$s','amount':'1'}".formatted(id));
+        send("POST /v1/orders/" + id + "/delivered", "{}");
+        send("POST /v1/payouts", "{'payout_id':'" + id + "','seller_id':'w1','amount':'1'}");
+        send("POST /sandbox/payments/" + id + "/simulate", "{'event':'dispute_opens','amount':'1'}");
+        http.send(
+                "POST",
+                "/v1/reconciliations?psp=sandbox",
+                "text/csv",
+                http.get("/sandbox/settlements").body());
+    }
+
+    private static void addDefinitions(String id) {
+        CollectionsIT.BODIES.forEach((path, body) -> {
+            if (path.endsWith("{name}")) {
+                send("PUT " + path.replace("{name}", id), body.formatted(id));
+            }
+        });
+        http.send("PUT", "/metrics/job/" + id, "text/plain", "pushed 1\n").expect(200);
+        for (String path : List.of("/v1/hotels/{hotel_id}", "/v1/users/{user_id}", "/v1/businesses/{business_id}")) {
+            send(
+                    "PUT " + path.replaceAll("[{].*", id),
+                    DescribedRoute.of("put", path, paths.get(path).get("put")).body());
+        }
+        node.key(0, "read");
+    }
+
+    private static void addOthers(String id) {
+        send("PUT /v1/users/w1/friends/f" + id, "{}");
+        send("PUT /v1/hotels/w1/room-types/" + id, "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
+        send(
+                "POST /v1/reservations/draft",
+                "{'hotel_id':'w1','room_type':'w1','check_in':'" + DAY + "','check_out':'" + DAY.plusDays(1)
+                        + "','guest':{'name':'A','email':'a@example.org'}}");
+        send("PUT /v1/webhooks/" + id, "{'url':'" + http.base() + "/nowhere','events':['shop.opened']}");
+        send("POST /v1/webhooks/announcements", "{'message_id':'" + id + "','event':'shop.opened','data':{}}");
+        send("PUT /v1/topics/" + id, "{'partitions':2,'max_deliveries':1}");
+        send("POST /v1/topics/w1/messages", "{'messages':[{'value':'v'}]}");
+        String receipt = send(
+                        "POST /v1/groups/" + id + "/poll", "{'member':'m','topics':['w1'],'limit':1,'wait_ms':9000}")
+                .at("/messages/0/receipt");
+        send("POST /v1/groups/" + id + "/nack", "{'receipts':['" + receipt + "']}");
+        send("POST /v1/leaderboards", "{'id':'" + id + "','partition':'hash'}");
+        score("w1", "w1", 1);
+        score("w1", id, 1);
+        send(
+                "POST /v1/leaderboards/w1/users/" + id + "/revoke",
+                "{'reason':'bot','from':'" + score("w1", id, 9) + "'}");
+    }
+
+    @Test
+    void everyListContinuesFromItsCursorAloneAndRefusesOtherFilters() {
+        List<String> lists = paths.propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(path -> parameters(path).contains("cursor"))
+                .toList();
+        assertTrue(lists.size() >= 41, lists::toString);
+        assertAll(lists.stream().map(path -> () -> walk(path)));
+    }
+
+    private static void walk(String path) {
+        String list = path.replaceAll("[{]\\w+[}]", "w1") + "?";
+        Optional<String> filter =
+                parameters(path).stream().filter(FILTERS::containsKey).findFirst();
+        String query = list
+                + required(path)
+                + filter.map(name -> name + "=" + FILTERS.get(name).get(0) + "&")
+                        .orElse("");
+        JsonNode first = page(query + "limit=1");
+        assertTrue(first.get("next_cursor").isTextual(), path + " needs more items: " + first);
+        List<String> whole = rest(query + "limit=100", page(query + "limit=100"));
+        assertEquals(whole, rest(list + "limit=1", first), path);
+        assertEquals(whole, rest(query + "limit=2", first), path);
+        if (filter.isPresent()) {
+            http.get(list + filter.get() + "=" + FILTERS.get(filter.get()).get(1) + cursor(first))
+                    .expect(400)
+                    .has("/code", "invalid-field");
+            http.get("/v1/sellers?limit=1" + cursor(first)).expect(400);
+        }
+    }
+
+    private static String required(String path) {
+        return switch (path.substring(path.lastIndexOf('/'))) {
+            case "/nearby" -> "latitude=48.21&longitude=16.37&";
+            case "/within" -> "bbox=16,48,17,49&";
+            case "/inventory" -> "from=" + DAY + "&to=" + DAY.plusDays(3) + "&";
+            case "/reservations" -> path.contains("{") ? "date=" + DAY + "&" : "";
+            default -> "";
+        };
+    }
+
+    @Test
+    void aNewLeaderAndTheEndOfTheSeasonDoNotShiftThePagesOfRanks() {
+        for (String board : List.of("single", "hash")) {
+            String list = "/v1/leaderboards/" + board;
+            send("POST /v1/leaderboards", "{'id':'%1$s','partition':'%1$s'}".formatted(board));
+            for (int i = 0; i < 9; i++) {
+                score(board, "p" + i, 1 + i / 4);
+            }
+            List<String> whole = items(page(list));
+            JsonNode first = page(list + "?limit=2");
+            score(board, "leader", 99);
+            send("POST " + list + "/seasons/1/end", "{}");
+            assertEquals(whole, rest(list + "?limit=2", first));
+        }
+    }
+
+    @Test
+    void aNewReportDoesNotShiftThePagesOfAHistoryWhoseCursorFitsNoOtherUser() {
+        List.of("a", "a", "a", "b").forEach(user -> score("w2", user, 1));
+        String list = "/v1/leaderboards/w2/users/a/history";
+        List<String> whole = items(page(list));
+        JsonNode first = page(list + "?limit=1");
+        score("w2", "a", 1);
+        assertEquals(whole, rest(list + "?limit=1", first));
+        assertTrue(http.get(list.replace("/a/", "/b/") + "?limit=1" + cursor(first))
+                        .status()
+                >= 400);
+    }
+
+    @Test
+    void aListGoesOnAfterItsLastItemIsDeletedAndFromAPlainId() {
+        List.of("d2", "d1", "d4", "d3").forEach(id -> send("PUT /v1/users/" + id, "{}"));
+        JsonNode first = page("/v1/users?prefix=d&limit=1");
+        send("DELETE /v1/users/d1", "");
+        send("DELETE /v1/users/d2", "");
+        for (String query : List.of("limit=9" + cursor(first), "prefix=d&cursor=d1")) {
+            assertEquals(List.of("d3", "d4"), page("/v1/users?" + query).findValuesAsText("user_id"));
+        }
+    }
+
+    /** The items of {@code first} and of all pages after it. */
+    private static List<String> rest(String query, JsonNode first) {
+        List<String> all = new ArrayList<>(items(first));
+        for (JsonNode page = first; !page.get("next_cursor").isNull(); ) {
+            page = page(query + cursor(page));
+            all.addAll(items(page));
+            assertTrue(all.size() < 1_000, query);
+        }
+        return all;
+    }
+
+    /** The members that name each item; the others may change during a walk. */
+    private static List<String> items(JsonNode page) {
+        return page.valueStream()
+                .filter(JsonNode::isArray)
+                .limit(1)
+                .flatMap(JsonNode::valueStream)
+                .map(item -> item.propertyStream()
+                        .filter(member -> member.getKey().matches(".*id|name|user|topic|group|path|position|date|time"))
+                        .toList()
+                        .toString())
+                .toList();
+    }
+
+    private static JsonNode page(String target) {
+        return http.send("GET", target, "", "Accept", "application/json")
+                .expect(200)
+                .json();
+    }
+
+    private static String cursor(JsonNode page) {
+        return "&cursor=" + URLEncoder.encode(page.get("next_cursor").asText(), StandardCharsets.UTF_8);
+    }
+
+    private static List<String> parameters(String path) {
+        return paths.get(path)
+                .at("/get/parameters")
+                .valueStream()
+                .filter(one -> one.path("in").asText().equals("query"))
+                .map(one -> one.path("name").asText())
+                .toList();
+    }
+
+    private static String score(String board, String user, int delta) {
+        return send("POST /v1/leaderboards/" + board + "/scores", "{'user':'" + user + "','delta':" + delta + "}")
+                .at("/position");
+    }
+
+    private static Got send(String request, String body) {
+        String[] words = request.split(" ", 2);
+        Got answer = http.send(words[0], words[1], "application/json", body.replace('\'', '"'));
+        assertTrue(answer.status() < 300, request + answer.body());
+        return answer;
+    }
+}

@@ -1,0 +1,52 @@
+package io.windlass.features.leaderboard.spread;
+
+import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.NumberKey;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The keys of pages of ranks: the season, then the sort key of the last member. */
+public final class RankPages {
+    static final Comparator<List<Long>> ORDER = Comparator.comparing(key -> key.toArray(Long[]::new), Arrays::compare);
+
+    private RankPages() {}
+
+    /** The place in one partition at which a page begins. */
+    public static int start(Leaderboards state, Leaderboard board, int partition, NumberKey cursor) {
+        if (cursor.isOffset()) {
+            return cursor.offset();
+        }
+        List<Long> last = cursor.numbers().subList(1, cursor.numbers().size());
+        int low = 0;
+        int high = state.view().size(board);
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (ORDER.compare(state.view().sortKey(board, partition, middle), last) <= 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** The cursor of the page that begins at the place {@code next}, if there is one. */
+    public static Optional<String> next(Request request, Header header, int next, Supplier<List<Long>> last) {
+        if (next >= header.total()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                LeaderboardFields.usesOffsets(request)
+                        ? Integer.toString(next)
+                        : NumberKey.text(Stream.concat(Stream.of((long) header.season()), last.get().stream())
+                                .toList()));
+    }
+}
