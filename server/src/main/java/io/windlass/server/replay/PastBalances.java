@@ -8,7 +8,6 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.PartialWriter;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
-import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Principal;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -88,7 +87,7 @@ final class PastBalances {
     }
 
     private static <S> Document page(Feature<S> feature, List<LogReplay> partitions, Verb.Asking<S> asking) {
-        Step<S, Answer> step = ((Plan<S>) asking).begin(partitions.size());
+        var step = ((Plan<S>) asking).begin(partitions.size());
         while (step instanceof Plan.Pending<S, Answer> pending) {
             for (Verb.Inquiry<S> inquiry : ((Plan.Ask<S>) pending.action()).inquiries()) {
                 LogReplay partition = partitions.get(

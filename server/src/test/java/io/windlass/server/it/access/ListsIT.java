@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Walks every paged route of the OpenAPI document, with items in all of them, on two partitions. */
 class ListsIT {
-    private static final LocalDate DAY = LocalDate.now(ZoneOffset.UTC).plusDays(9);
 
     /** Two values of each filter; the first one matches the items. */
     private static final Map<String, List<String>> FILTERS = Map.of(
@@ -49,6 +48,7 @@ class ListsIT {
     @TempDir
     private static Path data;
 
+    private static LocalDate day;
     private static KeyedNode node;
     private static Client http;
     private static JsonNode paths;
@@ -61,6 +61,7 @@ class ListsIT {
                         .with("groups.live.partitions=2")
                         .with("groups.queue.partitions=2"));
         http = node.owner();
+        day = LocalDate.now(ZoneOffset.UTC).plusDays(9);
         paths = http.get("/openapi.json").json().get("paths");
         send("PUT /v1/accounts/bank", "{'currency':'USD','kind':'external'}");
         send("PUT /v1/receivers/ops", "{'email':{'to':['a@example.org']}}");
@@ -121,7 +122,7 @@ class ListsIT {
         send("PUT /v1/hotels/w1/room-types/" + id, "{'name':'D','rooms':9,'guests':2,'rate':'9.00'}");
         send(
                 "POST /v1/reservations/draft",
-                "{'hotel_id':'w1','room_type':'w1','check_in':'" + DAY + "','check_out':'" + DAY.plusDays(1)
+                "{'hotel_id':'w1','room_type':'w1','check_in':'" + day + "','check_out':'" + day.plusDays(1)
                         + "','guest':{'name':'A','email':'a@example.org'}}");
         send("PUT /v1/webhooks/" + id, "{'url':'" + http.base() + "/nowhere','events':['shop.opened']}");
         send("POST /v1/webhooks/announcements", "{'message_id':'" + id + "','event':'shop.opened','data':{}}");
@@ -174,8 +175,8 @@ class ListsIT {
         return switch (path.substring(path.lastIndexOf('/'))) {
             case "/nearby" -> "latitude=48.21&longitude=16.37&";
             case "/within" -> "bbox=16,48,17,49&";
-            case "/inventory" -> "from=" + DAY + "&to=" + DAY.plusDays(3) + "&";
-            case "/reservations" -> path.contains("{") ? "date=" + DAY + "&" : "";
+            case "/inventory" -> "from=" + day + "&to=" + day.plusDays(3) + "&";
+            case "/reservations" -> path.contains("{") ? "date=" + day + "&" : "";
             default -> "";
         };
     }

@@ -50,7 +50,7 @@ record ListHotels(
     @Override
     public List<Hotel.Told> read(Hotels committed, Moment now) {
         return committed
-                .hotelsByName
+                .names
                 .after(tenant, prefix, cursor)
                 .filter(hotel -> committed.hotel(hotel.id()).isPresent())
                 .map(Hotel::told)

@@ -14,7 +14,6 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
-import io.windlass.kernel.table.NameIndex;
 import io.windlass.kernel.table.RowType;
 import io.windlass.kernel.table.TableSource;
 import io.windlass.kernel.webhook.WebhookOutbox;
@@ -49,7 +48,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     private static final long NEVER = Long.MAX_VALUE;
 
     public final Records<Hotel.Id, Hotel> hotels;
-    public final NameIndex<Hotel> hotelsByName;
+    public final HotelNames names;
     public final Records<RoomType.Id, RoomType> roomTypes;
     public final Nights nights;
     public final Records<Reservation.Id, Reservation> reservations;
@@ -83,8 +82,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         TableSource source = archive.tables();
         this.settings = settings;
         this.hotels = Hotel.ROWS.in(source);
-        this.hotelsByName =
-                hotels.namedBy(row -> row.id().tenant(), row -> row.id().hotelId());
+        this.names = new HotelNames(hotels);
         this.roomTypes = RoomType.ROWS.in(source);
         this.nights = new Nights(source);
         this.reservations = Reservation.ROWS.in(source);

@@ -15,6 +15,7 @@ import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -97,7 +98,7 @@ final class BoardList implements Plan<Leaderboards> {
         return read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
     }
 
-    private Step<Leaderboards, Answer> read(int partitions, long after, TreeMap<String, Listed> first) {
+    private Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
         ReadRange range = new ReadRange(
                 request.tenant(),
                 after,

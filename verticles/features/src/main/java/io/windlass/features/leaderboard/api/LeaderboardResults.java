@@ -23,8 +23,8 @@ final class LeaderboardResults {
     private static final Member NEXT_CURSOR =
             Member.of("next_cursor", Shapes.text("^[0-9]+$", "10")).orNull();
     private static final Member TRUNCATED = Member.of("truncated", new Result.Value(FieldTypes.flag(), "true"))
-            .described("Present if the log no longer has older entries.")
-            .sometimes();
+            .described("Whether the list ends because the log no longer has older entries.")
+            .usually();
     private static final Member NAME = Member.of("name", Shapes.text("Ann")).usually();
     private static final Member METADATA = Member.of("metadata", Shapes.stringMap(LeaderboardFields.METADATA.example()))
             .usually();

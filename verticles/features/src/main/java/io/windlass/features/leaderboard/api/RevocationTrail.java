@@ -14,6 +14,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,8 +82,10 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
 
     private static Answer atOffset(List<Document> all, int from, long end) {
         Optional<String> next = all.size() > end ? Optional.of(Long.toString(end)) : Optional.empty();
-        return Answer.done(LeaderboardDocuments.trail(
-                all.stream().limit(end).skip(from).toList(), next, /* isTruncated= */ false));
+        return Answer.done(out -> {
+            out.list("entries", all.stream().limit(end).skip(from).toList());
+            Pages.write(out, next);
+        });
     }
 
     private record Follow(Id128 leaderboard, long most) implements Lookup<Leaderboards, List<Found>> {

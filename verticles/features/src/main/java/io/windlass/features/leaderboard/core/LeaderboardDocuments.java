@@ -238,9 +238,7 @@ public final class LeaderboardDocuments {
         return out -> {
             out.list("entries", entries);
             Pages.write(out, next);
-            if (isTruncated) {
-                out.flag("truncated", true);
-            }
+            out.flag("truncated", isTruncated);
         };
     }
 }

@@ -31,7 +31,8 @@ class RangeRemovalTest {
         send("ZADD b 5 u5 6 u6");
         // given the highest member is found, and then another one is the highest
         Plan<Leaderboards> plan = ((Verb.Planned<Leaderboards>) read("ZPOPMAX b")).plan();
-        var removal = (Plan.Pending<Leaderboards, Answer>) Plans.next(plan.begin(1), new CalledGroup<>(live.feature(), List.of(live)));
+        var removal = (Plan.Pending<Leaderboards, Answer>)
+                Plans.next(plan.begin(1), new CalledGroup<>(live.feature(), List.of(live)));
         GuardedChange found =
                 (GuardedChange) Plans.intent(removal).orElseThrow().command();
         send("ZADD b 1 u6");
