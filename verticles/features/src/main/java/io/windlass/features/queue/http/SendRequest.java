@@ -10,6 +10,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordRequest;
@@ -38,8 +39,8 @@ public record SendRequest(
         SendRequest read = form.read(request);
 
         return read.contents(request.timeNanos())
-                .then(contents -> Read.good(logs -> FindTopic.required(read.topic)
-                        .then(found -> read.send(found, logs, contents, request.timeNanos()))));
+                .then(contents -> Read.good(logs ->
+                        FindTopic.required(read.topic).then(found -> read.send(found, contents, request.timeNanos()))));
     }
 
     public Read<List<KeyedValue>> contents(long nowNanos) {
@@ -57,10 +58,13 @@ public record SendRequest(
         return Read.good(contents);
     }
 
-    private Step<Topics, Answer> send(FindTopic.Found found, int logs, List<KeyedValue> contents, long nowNanos) {
+    private Step<Topics, Answer> send(FindTopic.Found found, List<KeyedValue> contents, long nowNanos) {
         int count = found.topic().terms().partitions();
         if (found.isSpread()) {
-            return new SpreadSend(this, contents, count, nowNanos).begin(logs);
+            // A plan of its own, so that the reply has only the positions of its logs.
+            Plan<Topics> plan = new SpreadSend(this, contents, count, nowNanos);
+            return Plan.submit(new Verb.Intent<>(
+                    topic.route(), new Send(topic, List.of()), Optional.empty(), Optional.of(first -> plan)));
         }
         return Plan.submit(
                 topic.route(),
