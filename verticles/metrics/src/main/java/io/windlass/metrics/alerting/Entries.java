@@ -178,6 +178,6 @@ public final class Entries {
         Optional<Malformed> invalid =
                 changes.stream().flatMap(change -> change.refusal().stream()).findFirst();
         var command = new AlertsCommand.ChangeEntries(tenant, version, List.copyOf(changes));
-        return invalid.isPresent() ? partitions -> new Plan.Done<>(invalid.get()) : AlertLog.execution(tenant, command);
+        return invalid.isPresent() ? partitions -> Plan.done(invalid.get()) : AlertLog.execution(tenant, command);
     }
 }

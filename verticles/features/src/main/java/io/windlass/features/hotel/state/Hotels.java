@@ -48,6 +48,7 @@ public final class Hotels implements ChannelState, ArchiveState {
     private static final long NEVER = Long.MAX_VALUE;
 
     public final Records<Hotel.Id, Hotel> hotels;
+    public final HotelNames names;
     public final Records<RoomType.Id, RoomType> roomTypes;
     public final Nights nights;
     public final Records<Reservation.Id, Reservation> reservations;
@@ -81,6 +82,7 @@ public final class Hotels implements ChannelState, ArchiveState {
         TableSource source = archive.tables();
         this.settings = settings;
         this.hotels = Hotel.ROWS.in(source);
+        this.names = new HotelNames(hotels);
         this.roomTypes = RoomType.ROWS.in(source);
         this.nights = new Nights(source);
         this.reservations = Reservation.ROWS.in(source);

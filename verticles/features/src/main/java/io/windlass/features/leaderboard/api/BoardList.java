@@ -8,31 +8,31 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.query.BoundLookup;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.query.Lookup;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.rule.Moment;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Lists a tenant's leaderboards by id. They have no index, and only the loop knows their sizes, so
- * each round reads a bounded range of their numbers in every partition.
+ * Lists a tenant's leaderboards by id. While nodes without an index may have to answer, each round
+ * reads a bounded range of their numbers in every partition.
  */
-final class BoardList implements Verb.Gathering<Leaderboards> {
+final class BoardList implements Plan<Leaderboards> {
     private static final int PER_ROUND = 4_096;
+
+    /** Stands for all numbers, which are read by the index. */
+    private static final long INDEXED = -1;
 
     private final Request request;
     private final int limit;
-    private final TreeMap<String, Listed> first = new TreeMap<>();
-    private long after;
-    private boolean hasMore;
 
     /** A leaderboard, or one partition's part of it. */
     private record Listed(LeaderboardDocuments.Header header, Document settings, long endsAtNanos) implements Document {
@@ -63,16 +63,21 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
             implements Lookup<Leaderboards, Part> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Part> found) {
-            long last = Math.min(state.count(), after + PER_ROUND);
-            List<Leaderboard> rows = Pages.<Leaderboard>first(
-                    all -> LongStream.rangeClosed(after + 1, last)
-                            .mapToObj(state::leaderboard)
-                            .filter(row -> row.tenant() == tenant && !row.isDeleted())
-                            .forEach(all),
-                    state::idOf,
-                    prefix,
-                    cursor,
-                    limit);
+            long last = after == INDEXED ? state.count() : Math.min(state.count(), after + PER_ROUND);
+            List<Leaderboard> rows = after == INDEXED
+                    ? state.byName
+                            .after(tenant, prefix, cursor)
+                            .limit(limit + 1L)
+                            .toList()
+                    : Pages.<Leaderboard>first(
+                            all -> LongStream.rangeClosed(after + 1, last)
+                                    .mapToObj(state::leaderboard)
+                                    .filter(row -> row.tenant() == tenant && !row.isDeleted())
+                                    .forEach(all),
+                            state::idOf,
+                            prefix,
+                            cursor,
+                            limit);
             List<Listed> listed = rows.stream()
                     .map(row -> new Listed(
                             LeaderboardDocuments.Header.of(state, row),
@@ -89,36 +94,33 @@ final class BoardList implements Verb.Gathering<Leaderboards> {
     }
 
     @Override
-    public BoundLookup<Leaderboards> question(int index) {
-        return new ReadRange(
-                        request.tenant(),
-                        after,
-                        request.find(LeaderboardFields.PREFIX),
-                        request.find(LeaderboardFields.AFTER),
-                        limit)
-                .into(this::add);
+    public Step<Leaderboards, Answer> begin(int partitions) {
+        return read(partitions, request.writes(Pages.FORMAT) ? INDEXED : 0, new TreeMap<>());
     }
 
-    private void add(Part part) {
-        hasMore |= part.hasMore;
-        part.first.forEach(one -> first.merge(one.id(), one, Listed::and));
-        while (first.size() > limit + 1) {
-            first.pollLastEntry();
-        }
+    private Step<Leaderboards, Answer> read(int partitions, long after, NavigableMap<String, Listed> first) {
+        ReadRange range = new ReadRange(
+                request.tenant(),
+                after,
+                request.find(LeaderboardFields.PREFIX),
+                request.find(LeaderboardFields.AFTER),
+                limit);
+        return Plan.readAll(partitions, range).then(parts -> {
+            parts.forEach(part -> part.first.forEach(one -> first.merge(one.id(), one, Listed::and)));
+            while (first.size() > limit + 1) {
+                first.pollLastEntry();
+            }
+            return parts.stream().anyMatch(Part::hasMore)
+                    ? read(partitions, after + PER_ROUND, first)
+                    : Plan.done(page(List.copyOf(first.values())));
+        });
     }
 
-    @Override
-    public Optional<Answer> answer() {
-        if (hasMore) {
-            hasMore = false;
-            after += PER_ROUND;
-            return Optional.empty();
-        }
-        List<Listed> all = List.copyOf(first.values());
+    private Answer page(List<Listed> all) {
         Optional<String> next = Pages.next(all, limit, Listed::id);
-        return Optional.of(Answer.done(out -> {
+        return Answer.done(out -> {
             out.list("leaderboards", List.<Document>copyOf(all.subList(0, Math.min(limit, all.size()))));
-            next.ifPresentOrElse(id -> out.text("next_cursor", id), () -> out.absent("next_cursor"));
-        }));
+            Pages.write(out, next);
+        });
     }
 }

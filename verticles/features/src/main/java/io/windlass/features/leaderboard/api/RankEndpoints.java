@@ -10,11 +10,12 @@ import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.SpreadNames;
-import io.windlass.features.leaderboard.spread.SpreadQuery;
+import io.windlass.features.leaderboard.spread.RankPages;
 import io.windlass.features.leaderboard.spread.SpreadRanks;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Endpoint;
+import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
@@ -97,7 +98,7 @@ public final class RankEndpoints {
                     new Verb.Ask<>(
                             LeaderboardResults.SEASONS,
                             request -> SpreadNames.has(request)
-                                    ? SpreadQuery.of(request, Optional.empty(), SpreadRanks.seasons(request))
+                                    ? Read.good(SpreadRanks.plan(request, Optional.empty(), SpreadRanks::seasons))
                                     : Read.good(inquiry(request, RankEndpoints::seasons)))));
 
     private RankEndpoints() {}
@@ -124,7 +125,7 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round<?>> spread) {
+            Function<SpreadRanks, Plan.Step<Leaderboards, Document>> spread) {
         return ask(number, Endpoint.Method.GET, path, summary, own, result, reader, outside, spread);
     }
 
@@ -137,7 +138,10 @@ public final class RankEndpoints {
             Result result,
             Reader reader,
             Outside outside,
-            Function<Request, SpreadQuery.Round<?>> spread) {
+            Function<SpreadRanks, Plan.Step<Leaderboards, Document>> spread) {
+        Function<Request, Optional<Long>> season = own.contains(LeaderboardFields.CURSOR)
+                ? LeaderboardFields::listedSeason
+                : request -> request.find(LeaderboardFields.SEASON);
         List<Field<?>> fields = Stream.of(
                         Stream.of(LeaderboardFields.ID), own.stream(), Stream.of(LeaderboardFields.SEASON))
                 .<Field<?>>flatMap(some -> some)
@@ -153,8 +157,9 @@ public final class RankEndpoints {
                 new Verb.Ask<>(
                         result,
                         request -> SpreadNames.has(request)
-                                ? SpreadQuery.of(request, request.find(LeaderboardFields.SEASON), spread.apply(request))
-                                : Read.good(inquiry(request, inSeason(request, reader, outside)))));
+                                ? Read.good(SpreadRanks.plan(request, season.apply(request), spread))
+                                : Read.good(
+                                        inquiry(request, inSeason(request, season.apply(request), reader, outside)))));
     }
 
     private static Verb.Inquiry<Leaderboards> inquiry(Request request, Reader reader) {
@@ -175,9 +180,9 @@ public final class RankEndpoints {
         return new Finding.Found<>(Answer.rejected(rejection));
     }
 
-    private static Finder inSeason(Request request, Reader reader, Outside outside) {
+    private static Finder inSeason(Request request, Optional<Long> season, Reader reader, Outside outside) {
         return (state, now) -> {
-            Optional<Leaderboard> found = state.inSeason(now, request.find(LeaderboardFields.SEASON));
+            Optional<Leaderboard> found = state.inSeason(now, season);
             if (found.isEmpty()) {
                 return refused(LeaderboardRejection.SEASON_NOT_FOUND);
             }
@@ -212,11 +217,13 @@ public final class RankEndpoints {
 
     private static Answer top(Request request, Leaderboards state, Leaderboard leaderboard) {
         int limit = request.number(LeaderboardFields.LIMIT, 100);
-        int from = request.number(LeaderboardFields.CURSOR, 0);
+        int from = RankPages.start(state, leaderboard, 0, LeaderboardFields.cursor(request));
         Header header = Header.of(state, leaderboard);
         List<Entry> entries = state.view().read(leaderboard, from, limit);
         int next = from + entries.size();
-        return Answer.done(LeaderboardDocuments.page(header, entries, next >= header.total() ? 0 : next));
+        Optional<String> cursor =
+                RankPages.next(request, header, next, () -> state.view().sortKey(leaderboard, 0, next - 1));
+        return Answer.done(LeaderboardDocuments.page(header, entries, cursor));
     }
 
     private static Answer standing(Request request, Leaderboards state, Leaderboard leaderboard) {

@@ -14,10 +14,10 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
+import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Opens an account with stripes; the answer waits until every partition has its stripe.
@@ -39,24 +39,22 @@ record StripedOpening(OpenAccount opening, int first) implements Plan<Wallets> {
     }
 
     @Override
-    public Step<Wallets> begin(int partitions) {
-        return submit(new StripingCommand.OpenStriped(opening, first, partitions), this::decided);
+    public Step<Wallets, Answer> begin(int partitions) {
+        return submit(new StripingCommand.OpenStriped(opening, first, partitions))
+                .then(opened -> decided((Answer.Accepted) opened, partitions));
     }
 
-    private Step<Wallets> submit(Command<Wallets> command, Function<Answer, Step<Wallets>> then) {
-        return new Execute<>(new Verb.Intent<>(Route.of(opening.tenant(), opening.accountId()), command), then);
+    private Step<Wallets, Answer> submit(Command<Wallets> command) {
+        return Plan.submit(Route.of(opening.tenant(), opening.accountId()), command);
     }
 
-    private Step<Wallets> decided(Answer answer) {
-        if (!(answer instanceof Answer.Accepted accepted)) {
-            return new Done<>(answer);
-        }
+    private Step<Wallets, Answer> decided(Answer.Accepted accepted, int partitions) {
         Id128 name = Wallets.name(opening.tenant(), opening.accountId());
-        Step<Wallets> alike =
-                StripedChange.whenAlike(name, account -> new Answer.Accepted(accepted.success(), account.document()));
+        Step<Wallets, Answer> alike = StripedChange.whenAlike(name, partitions)
+                .map(account -> new Answer.Accepted(accepted.success(), account.document()));
         // Without the mark, ids of the account are looked for in all partitions.
         return accepted.success() == Answer.Success.CREATED
-                ? submit(new ClaimIds(List.of(IdClaim.complete(name))), any -> alike)
+                ? submit(new ClaimIds(List.of(IdClaim.complete(name)))).transform(any -> alike)
                 : alike;
     }
 }
