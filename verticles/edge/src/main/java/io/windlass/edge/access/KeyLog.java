@@ -20,7 +20,7 @@ public interface KeyLog extends AuditTrail {
 
         @Override
         public void setTokenSecret(Consumer<Answer> onAnswer) {
-            onAnswer.accept(Answer.done(out -> {}));
+            onAnswer.accept(Answer.done());
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.windlass.features.friends.state.Pair;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -19,12 +20,8 @@ import java.util.Optional;
  * @param endNanos when the friendship ends, {@link Long#MAX_VALUE} for never
  */
 @Message(value = 0x0402, format = 2)
-record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos) implements FriendsCommand {
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
-
+record Befriend(Pair pair, boolean isByFirst, Optional<Precision> precision, long endNanos)
+        implements FriendsCommand, AddsRows {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> before = state.friendship(pair);

@@ -5,6 +5,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -54,12 +55,7 @@ final class Expiry {
 
     /** Hides the user whose expiry is the earlier one, unless a renewal has overtaken it. */
     @Message(value = 0x040A, format = 3)
-    record ExpireSharing(Pair pair) implements FriendsCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record ExpireSharing(Pair pair) implements FriendsCommand, FreesSpace {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             Expiries.Sides sides = state.sides(pair);

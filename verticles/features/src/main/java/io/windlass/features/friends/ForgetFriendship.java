@@ -4,6 +4,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -13,12 +14,7 @@ import java.util.Optional;
  * deadline again, because a renewal may have overtaken it.
  */
 @Message(value = 0x0406, format = 2)
-record ForgetFriendship(Pair pair) implements FriendsCommand {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+record ForgetFriendship(Pair pair) implements FriendsCommand, FreesSpace {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> due = state.friendship(pair).filter(one -> one.wakeNanos() <= moment.timeNanos());

@@ -23,5 +23,5 @@ sealed interface FriendsEvent extends RecordEvent<Friends>
     int FORMAT = 2;
 
     /** The empty answer to internal commands. */
-    Answer NOTHING = Answer.done(out -> {});
+    Answer NOTHING = Answer.done();
 }

@@ -6,21 +6,17 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
 
 /** Creates or replaces a user's profile. */
 @Message(value = 0x0401, format = 2)
-record PutUser(UserProfile user) implements FriendsCommand, Edit<Friends> {
+record PutUser(UserProfile user) implements FriendsCommand, Edit<Friends>, AddsRows {
     @Override
     public Optional<Document> edited(Friends state) {
         return state.user(user.id()).map(Document.class::cast);
-    }
-
-    @Override
-    public boolean isOpening() {
-        return true;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Precision;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -19,12 +20,7 @@ import java.util.Optional;
  * @param isByKey whether the application speaks, for both users
  */
 @Message(value = 0x0408, format = 3)
-record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements FriendsCommand {
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
-
+record Share(Befriend wish, boolean keepsEnd, boolean isByKey) implements FriendsCommand, AddsRows {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> known =

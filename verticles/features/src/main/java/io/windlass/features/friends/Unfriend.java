@@ -5,6 +5,7 @@ import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -15,12 +16,7 @@ import java.util.Optional;
  * @param isByFirst whether the first user of {@code pair} made the request
  */
 @Message(value = 0x0403, format = 2)
-record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand, FreesSpace {
     @Override
     public Outcome<Friends> decide(Friends state, Moment moment) {
         Optional<Friendship> friendship =

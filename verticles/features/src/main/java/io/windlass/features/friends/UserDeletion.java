@@ -13,6 +13,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -81,12 +82,7 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
     /** Ends those of the friendships that this partition owns. */
     @Message(value = 0x040B, format = 3)
-    record UnfriendAll(UserId user, List<String> friends) implements FriendsCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record UnfriendAll(UserId user, List<String> friends) implements FriendsCommand, FreesSpace {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             List<Event<Friends>> events = friends.stream()
@@ -102,12 +98,7 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
 
     /** Erases the profile, the last location and the history. */
     @Message(value = 0x040C, format = 3)
-    record DeleteUser(UserId user) implements FriendsCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record DeleteUser(UserId user) implements FriendsCommand, FreesSpace {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             return Outcome.logged(new UserDeleted(this));
@@ -133,12 +124,7 @@ record UserDeletion(UserId user, Optional<String> tags) implements Plan<Friends>
      * it.
      */
     @Message(value = 0x040D, format = 3)
-    record ForgetDeletion(UserId user, long sequence) implements FriendsCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record ForgetDeletion(UserId user, long sequence) implements FriendsCommand, FreesSpace {
         @Override
         public Outcome<Friends> decide(Friends state, Moment moment) {
             return state.deleted(user.key())

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -37,12 +38,7 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
      * @param expiresAtNanos a time in the past stands for the time of the command
      */
     @Message(value = 0x0B02, format = 3)
-    record ExpireKey(String keyId, long visible, long expiresAtNanos) implements KeysCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record ExpireKey(String keyId, long visible, long expiresAtNanos) implements KeysCommand, FreesSpace {
         @Override
         public Outcome<Keys> decide(Keys state, Moment moment) {
             Optional<StoredKey> key = state.find(keyId, visible);
@@ -66,12 +62,7 @@ sealed interface KeysCommand extends RecordCommand<Keys> {
      * @param visible the tenant whose keys the sender manages
      */
     @Message(value = 0x0B03, format = 3)
-    record RemoveKey(String keyId, long visible) implements KeysCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record RemoveKey(String keyId, long visible) implements KeysCommand, FreesSpace {
         @Override
         public Outcome<Keys> decide(Keys state, Moment moment) {
             return state.find(keyId, visible).isPresent()

@@ -10,7 +10,7 @@ import io.windlass.kernel.rule.Moment;
 /** The events of keys and of the audit trail. Numbers 0x0B81 to 0x0BFF, never reused. */
 sealed interface KeysEvent extends RecordEvent<Keys> {
     /** The answer to the node's own commands. */
-    Answer NOTHING = Answer.done(out -> {});
+    Answer NOTHING = Answer.done();
 
     /** A key was made. */
     @Message(value = 0x0B81, format = 3)
@@ -73,11 +73,6 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
         public void evolve(Keys state, Moment moment) {
             state.setSecret(cause.secret(), moment.timeNanos());
         }
-
-        @Override
-        public Answer answer(Keys state, Moment moment) {
-            return NOTHING;
-        }
     }
 
     /**
@@ -92,11 +87,6 @@ sealed interface KeysEvent extends RecordEvent<Keys> {
         public void evolve(Keys state, Moment moment) {
             state.recorded(Keys.EVERY_TENANT, moment.sequence());
             state.recorded(Integer.toUnsignedLong(cause.tenant()), moment.sequence());
-        }
-
-        @Override
-        public Answer answer(Keys state, Moment moment) {
-            return NOTHING;
         }
     }
 }

@@ -6,6 +6,8 @@ import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -24,12 +26,7 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
 
     /** Creates or replaces a business that has no profile. */
     @Message(value = 0x0501, format = 2)
-    record PutBusiness(Business.Id id, Business.Details details) implements BusinessCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record PutBusiness(Business.Id id, Business.Details details) implements BusinessCommand, AddsRows {
         @Override
         public long touch(Businesses state) {
             return state.rows().touch(id);
@@ -51,12 +48,7 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
     /** Creates or replaces a business and its profile. */
     @Message(value = 0x0503, format = 3)
     record PutBusinessWithProfile(Business.Id id, Business.Details details, Profile profile)
-            implements BusinessCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            implements BusinessCommand, AddsRows {
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             Optional<Listing> before = state.find(id);
@@ -72,12 +64,7 @@ sealed interface BusinessCommand extends RecordCommand<Businesses>, Edit<Busines
 
     /** Removes a business. */
     @Message(value = 0x0502, format = 2)
-    record RemoveBusiness(Business.Id id) implements BusinessCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record RemoveBusiness(Business.Id id) implements BusinessCommand, FreesSpace {
         @Override
         public Outcome<Businesses> decide(Businesses state, Moment moment) {
             return state.rows().contains(id)

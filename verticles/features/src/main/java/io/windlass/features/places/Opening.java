@@ -4,21 +4,13 @@ import io.windlass.kernel.record.StoredCode;
 
 /** Whether a business is open at some time. */
 enum Opening implements StoredCode {
-    OPEN(1),
-    CLOSED(2),
+    @Code(1)
+    OPEN,
+    @Code(2)
+    CLOSED,
     /** The hours or the time zone do not tell. */
-    UNKNOWN(3);
-
-    private final int code;
-
-    Opening(int code) {
-        this.code = code;
-    }
-
-    @Override
-    public int code() {
-        return code;
-    }
+    @Code(3)
+    UNKNOWN;
 
     /** The logical or of this and {@code other}. */
     Opening either(Opening other) {

@@ -58,22 +58,14 @@ record Delivery(Id id, long webhook, News news, Status status, String result, Re
     /** The state of a delivery. */
     enum Status implements StoredCode {
         /** Waiting for its first attempt or a retry. */
-        PENDING(1),
+        @Code(1)
+        PENDING,
         /** The webhook has answered with a status of 200 to 299. */
-        DELIVERED(2),
+        @Code(2)
+        DELIVERED,
         /** The retries are exhausted. */
-        FAILED(3);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        FAILED
     }
 
     /** A delivery as clients see it. */

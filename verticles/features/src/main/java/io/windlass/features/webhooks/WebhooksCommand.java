@@ -13,6 +13,7 @@ import io.windlass.kernel.record.OnceCommand;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
@@ -28,15 +29,11 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
      * @param secret the secret for a new webhook; an existing one keeps its own
      */
     @Message(value = 0x0A01, format = 2)
-    record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret) implements WebhooksCommand, Edit<Webhooks> {
+    record PutWebhook(Webhook.Id webhook, Webhook.Wish wish, String secret)
+            implements WebhooksCommand, Edit<Webhooks>, AddsRows {
         @Override
         public Optional<Document> edited(Webhooks state) {
             return WebhooksQuestion.Entry.find(webhook, state);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -144,9 +141,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
                     .find(delivery)
                     .filter(one -> one.isPending() && one.retry().attempts() == attempt)
                     .isPresent();
-            return isNews
-                    ? Outcome.logged(new WebhooksEvent.Attempted(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+            return isNews ? Outcome.logged(new WebhooksEvent.Attempted(this)) : Outcome.answered(Answer.done());
         }
     }
 
@@ -180,7 +175,7 @@ sealed interface WebhooksCommand extends RecordCommand<Webhooks> {
         public Outcome<Webhooks> decide(Webhooks state, Moment moment) {
             return state.deliveries.contains(delivery)
                     ? Outcome.logged(new WebhooksEvent.DeliveryForgotten(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+                    : Outcome.answered(Answer.done());
         }
     }
 

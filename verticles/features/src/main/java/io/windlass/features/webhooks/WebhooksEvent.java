@@ -120,11 +120,6 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             Status unsuccessful = next.isOver() ? Status.FAILED : Status.PENDING;
             state.put(before.with(cause.isDone() ? Status.DELIVERED : unsuccessful, cause.result(), next));
         }
-
-        @Override
-        public Answer answer(Webhooks state, Moment moment) {
-            return Answer.done(out -> {});
-        }
     }
 
     /** A webhook has asked for a pause, or has said that it is gone, which disables it. */
@@ -147,11 +142,6 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
             if (cause.isGone() && state.webhookOf(before).isPresent()) {
                 state.standings.put(state.standing(before.id().webhook()).with(true));
             }
-        }
-
-        @Override
-        public Answer answer(Webhooks state, Moment moment) {
-            return Answer.done(out -> {});
         }
     }
 
@@ -215,11 +205,6 @@ sealed interface WebhooksEvent extends RecordEvent<Webhooks> {
         @Override
         public void evolve(Webhooks state, Moment moment) {
             state.remove(state.deliveries.find(cause.delivery()).orElseThrow());
-        }
-
-        @Override
-        public Answer answer(Webhooks state, Moment moment) {
-            return Answer.done(out -> {});
         }
     }
 

@@ -35,7 +35,7 @@ public interface ChannelCommand<S extends ChannelState> extends Command<S> {
     default Outcome<S> decide(S state, Moment moment) {
         long last = state.channels().received(arrival().from());
         if (arrival().number() <= last) {
-            return Outcome.answered(Answer.done(out -> {}));
+            return Outcome.answered(Answer.done());
         }
         return arrival().number() == last + 1 ? decideNext(state, moment) : early("the message before this one");
     }

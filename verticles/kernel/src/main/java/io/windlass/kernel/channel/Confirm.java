@@ -4,6 +4,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
@@ -14,12 +15,7 @@ import io.windlass.kernel.rule.Outcome;
  * @param to the address of the receiver
  * @param number the newest acknowledged message
  */
-record Confirm<S extends ChannelState>(int system, int to, long number) implements Command<S> {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+record Confirm<S extends ChannelState>(int system, int to, long number) implements Command<S>, FreesSpace {
     private static final int TYPE = 0x7F;
 
     static int type(int system) {
@@ -40,7 +36,7 @@ record Confirm<S extends ChannelState>(int system, int to, long number) implemen
     public Outcome<S> decide(S state, Moment moment) {
         return number > state.channels().confirmed(to)
                 ? Outcome.logged(new Confirmed<>(this))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 
     static <S extends ChannelState> Confirm<S> read(int system, Source source) {

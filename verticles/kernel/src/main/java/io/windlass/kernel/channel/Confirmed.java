@@ -1,7 +1,6 @@
 package io.windlass.kernel.channel;
 
 import io.windlass.base.wire.Sink;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 
@@ -30,11 +29,6 @@ record Confirmed<S extends ChannelState>(Confirm<S> cause) implements Event<S> {
     @Override
     public void evolve(S state, Moment moment) {
         state.channels().confirm(cause.to(), cause.number());
-    }
-
-    @Override
-    public Answer answer(S state, Moment moment) {
-        return Answer.done(out -> {});
     }
 
     @Override

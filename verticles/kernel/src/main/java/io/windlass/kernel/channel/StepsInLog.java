@@ -32,7 +32,7 @@ record StepsInLog<S>(long last, long taken, Consumer<Run> onRead) implements Que
             Function<S, Run> run = read(log);
             return state -> {
                 onRead.accept(run.apply(state));
-                return new Finding.Found<>(Answer.done(out -> {}));
+                return new Finding.Found<>(Answer.done());
             };
         });
     }

@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 @FunctionalInterface
 public non-sealed interface Plan<S> extends Verb.Asking<S> {
     /** A success without members. */
-    Answer OK = Answer.done(out -> {});
+    Answer OK = Answer.done();
 
     /** The steps in a group of {@code partitions}. Partitions are indexed from 0. */
     Step<S, Answer> begin(int partitions);

@@ -4,6 +4,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.record.Width;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 
@@ -14,13 +15,8 @@ import io.windlass.kernel.rule.Outcome;
  * @param sequence the last event received
  */
 @Message(value = 0x0F01, format = 1)
-public record Advance(@Width(1) int sink, long sequence) implements RecordCommand<Exports> {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
-    static final Answer DONE = Answer.done(out -> {});
+public record Advance(@Width(1) int sink, long sequence) implements RecordCommand<Exports>, FreesSpace {
+    static final Answer DONE = Answer.done();
 
     @Override
     public Outcome<Exports> decide(Exports state, Moment moment) {

@@ -1,6 +1,5 @@
 package io.windlass.kernel.export;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -15,10 +14,5 @@ record Advanced(Advance cause) implements RecordEvent<Exports> {
     @Override
     public void evolve(Exports state, Moment moment) {
         state.reach(cause.sink(), cause.sequence());
-    }
-
-    @Override
-    public Answer answer(Exports state, Moment moment) {
-        return Advance.DONE;
     }
 }

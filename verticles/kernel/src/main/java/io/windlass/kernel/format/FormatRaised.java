@@ -1,6 +1,5 @@
 package io.windlass.kernel.format;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -15,10 +14,5 @@ record FormatRaised(RaiseFormat cause) implements RecordEvent<Formats> {
     @Override
     public void evolve(Formats state, Moment moment) {
         state.raise(cause.format());
-    }
-
-    @Override
-    public Answer answer(Formats state, Moment moment) {
-        return RaiseFormat.DONE;
     }
 }

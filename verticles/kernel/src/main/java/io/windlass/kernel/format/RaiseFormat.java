@@ -15,7 +15,7 @@ import io.windlass.kernel.rule.Outcome;
  */
 @Message(value = 0x0F02, format = 1)
 public record RaiseFormat(@Width(2) int format) implements RecordCommand<Formats> {
-    static final Answer DONE = Answer.done(out -> {});
+    static final Answer DONE = Answer.done();
 
     @Override
     public Outcome<Formats> decide(Formats state, Moment moment) {

@@ -19,7 +19,7 @@ public final class DueCommands {
     /** The least time between two questions to a feature. */
     public static final long PERIOD_NANOS = 250_000_000;
 
-    private static final Answer NOTHING = Answer.done(out -> {});
+    private static final Answer NOTHING = Answer.done();
 
     private static final Logger LOG = LoggerFactory.getLogger(DueCommands.class);
 

@@ -2,6 +2,7 @@ package io.windlass.kernel.packed;
 
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.Optional;
  *
  * @param <S> the state of the feature
  */
-public interface ReadCommand<S> extends Command<S> {
+public interface ReadCommand<S> extends Command<S>, FreesSpace {
     /** The format that such commands came with. */
     int FORMAT = 3;
 
@@ -25,10 +26,5 @@ public interface ReadCommand<S> extends Command<S> {
     @Override
     default Outcome<S> decide(S state, Moment moment) {
         return Outcome.answered(read(state));
-    }
-
-    @Override
-    default boolean isFreeing() {
-        return true;
     }
 }

@@ -51,7 +51,7 @@ public interface RunCommand<S> extends Command<S> {
     default Outcome<S> decide(S state, Moment moment) {
         Invariant.hold(run().count() == 1, "a run is decided step by step");
         if (run().last() <= received(state)) {
-            return Outcome.answered(Answer.done(out -> {}));
+            return Outcome.answered(Answer.done());
         }
         return decideStep(state, 0, moment)
                 .map(Outcome::logged)

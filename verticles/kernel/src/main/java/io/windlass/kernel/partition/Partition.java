@@ -322,7 +322,7 @@ public final class Partition implements Consensus.Listener {
             inFlight.promise(builder.takePromises());
             return;
         }
-        tables.seal(writableFormat());
+        tables.seal(hosts.format(consensus, observer));
         decided = builder.last();
         DecidedFrame frame = builder.end(term, world.clock().monotonicNanos());
         inFlight.add(frame);

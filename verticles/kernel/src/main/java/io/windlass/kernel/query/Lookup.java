@@ -51,7 +51,7 @@ public interface Lookup<S, R> {
 
     /** A success without members. */
     static <S> Finding<S> done() {
-        return new Finding.Found<>(Answer.done(out -> {}));
+        return new Finding.Found<>(Answer.done());
     }
 
     /** Passes on a result, and ends with success. */

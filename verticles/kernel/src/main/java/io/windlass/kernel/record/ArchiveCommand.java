@@ -5,6 +5,7 @@ import io.windlass.base.wire.Source;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -27,11 +28,12 @@ sealed interface ArchiveCommand<S extends ArchiveState> extends Command<S> {
     }
 
     private static <S> Outcome<S> outcome(Optional<? extends Event<S>> event) {
-        return event.isPresent() ? Outcome.logged(event.get()) : Outcome.answered(Answer.done(out -> {}));
+        return event.isPresent() ? Outcome.logged(event.get()) : Outcome.answered(Answer.done());
     }
 
     /** Moves those of some bundles out of memory that are finished. Sent by the node. */
-    record Archive<S extends ArchiveState>(int system, List<BundleName> names) implements ArchiveCommand<S> {
+    record Archive<S extends ArchiveState>(int system, List<BundleName> names)
+            implements ArchiveCommand<S>, FreesSpace {
         static <S extends ArchiveState> Archive<S> read(int system, Source source) {
             return new Archive<>(system, BundleName.readAll(source));
         }
@@ -39,11 +41,6 @@ sealed interface ArchiveCommand<S extends ArchiveState> extends Command<S> {
         @Override
         public int type() {
             return ArchiveTables.number(system, ARCHIVE);
-        }
-
-        @Override
-        public boolean isFreeing() {
-            return true;
         }
 
         @Override

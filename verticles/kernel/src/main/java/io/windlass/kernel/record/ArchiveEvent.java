@@ -2,7 +2,6 @@ package io.windlass.kernel.record;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -18,11 +17,6 @@ import java.util.stream.Stream;
 sealed interface ArchiveEvent<S extends ArchiveState> extends Event<S> {
     int ARCHIVED = 0xFD;
     int RESTORED = 0xFE;
-
-    @Override
-    default Answer answer(S state, Moment moment) {
-        return Answer.done(out -> {});
-    }
 
     /**
      * Bundles have left their tables: cause | bundles | nodes | count u8 | (index u8 | node u64)s.

@@ -19,7 +19,7 @@ public @interface Message {
 
     /**
      * The format that introduced the newest version, see {@code io.windlass.kernel.format}. A new
-     * message or version has the format that no release reads yet, and must say so.
+     * message or version has the format that no release reads yet.
      */
-    int format() default 3;
+    int format();
 }

@@ -153,7 +153,7 @@ public sealed interface AlertsCommand extends RecordCommand<Alerts> {
         @Override
         public Outcome<Alerts> decide(Alerts state, Moment moment) {
             return isFirst && state.retentions.contains(tenant)
-                    ? Outcome.answered(Answer.done(out -> {}))
+                    ? Outcome.answered(Answer.done())
                     : Outcome.logged(new AlertsEvent.RetentionSet(this));
         }
     }

@@ -60,10 +60,5 @@ sealed interface AlertsEvent extends RecordEvent<Alerts> {
             state.retentions.put(new RetentionRow(
                     cause.tenant(), version + 1, cause.rawDays(), cause.minuteDays(), cause.hourDays()));
         }
-
-        @Override
-        public Answer answer(Alerts state, Moment moment) {
-            return Answer.done(out -> {});
-        }
     }
 }

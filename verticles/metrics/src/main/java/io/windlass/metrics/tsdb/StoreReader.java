@@ -1,6 +1,5 @@
 package io.windlass.metrics.tsdb;
 
-import io.windlass.metrics.promql.limits.QueryException;
 import io.windlass.metrics.promql.limits.SampleBudget;
 import io.windlass.metrics.promql.series.Labels;
 import io.windlass.metrics.promql.series.Series;

@@ -30,7 +30,7 @@ public final class Watches {
     private static final int PART = 250;
     private static final int REST = 3;
     private static final long PAUSE_NANOS = 20_000_000;
-    private static final Answer NOTHING = Answer.done(out -> {});
+    private static final Answer NOTHING = Answer.done();
 
     private final Loop loop;
     private final Set<Open<?>> all = new LinkedHashSet<>();

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** A feature in a partition. It has no due effects once another node leads. */
 record LedFeature<S>(PartitionVerticle partition, Feature<S> feature, Supplier<Deadlines> deadlines)
         implements EffectRun.Sender<S> {
-    private static final Answer NOTHING = Answer.done(out -> {});
+    private static final Answer NOTHING = Answer.done();
 
     /** Takes no room in the mailbox from clients; each feature has at most one poll there. */
     private record Poll(PartitionTask task) implements PartitionTask {

@@ -93,7 +93,7 @@ final class Cancellations {
                             .reversed())
                     .map(step -> terms(found.get().stay(), step, zone))
                     .toList();
-            return new Finding.Found<>(Answer.done(out -> {}));
+            return new Finding.Found<>(Answer.done());
         }
 
         /** A step applies until the end of its last day. */

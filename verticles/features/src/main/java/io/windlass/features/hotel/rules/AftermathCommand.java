@@ -40,7 +40,7 @@ public sealed interface AftermathCommand extends HotelCommand {
                             .isPresent();
             return isNews
                     ? Outcome.logged(new AftermathEvent.RefusedRefundNoted(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+                    : Outcome.answered(Answer.done());
         }
     }
 }

@@ -5,7 +5,6 @@ import io.windlass.features.hotel.state.HotelWebhooks;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.payment.state.PaymentOutcome;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -18,11 +17,6 @@ sealed interface AftermathEvent extends HotelEvent {
     @Override
     default Command<Hotels> cause(Hotels state) {
         return cause();
-    }
-
-    @Override
-    default Answer answer(Hotels state, Moment moment) {
-        return Answer.done(out -> {});
     }
 
     /** The provider has reported on the refund or the charge of a reservation. */

@@ -3,7 +3,6 @@ package io.windlass.features.hotel.rules;
 import io.windlass.features.hotel.state.Hotels;
 import io.windlass.features.hotel.state.Reservation;
 import io.windlass.features.hotel.state.Reservation.Status;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -22,11 +21,6 @@ record DraftEnded(EndDraft cause) implements HotelEvent {
         } else {
             state.put(now.with(Status.EXPIRED, now.money()), moment);
         }
-    }
-
-    @Override
-    public Answer answer(Hotels state, Moment moment) {
-        return Answer.done(out -> {});
     }
 
     @Override

@@ -20,7 +20,7 @@ public record EndDraft(Reservation.Id id) implements HotelCommand {
         Optional<Reservation> found = state.reservations.find(id);
         return found.isPresent() && isDue(found.get(), moment.timeNanos())
                 ? Outcome.logged(new DraftEnded(this))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 
     private static boolean isDue(Reservation now, long timeNanos) {

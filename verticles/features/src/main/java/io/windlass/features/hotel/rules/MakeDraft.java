@@ -12,6 +12,7 @@ import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -26,12 +27,7 @@ public record MakeDraft(
 
         @Property(value = "The duration of the hold.", example = "600", min = 1, max = 3_600, defaultValue = "600")
         int holdSeconds)
-        implements HotelCommand {
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
-
+        implements HotelCommand, AddsRows {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         return decide(state, moment, Optional.empty());

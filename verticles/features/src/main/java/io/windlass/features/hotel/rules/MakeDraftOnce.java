@@ -6,6 +6,7 @@ import io.windlass.kernel.answer.Rejection;
 import io.windlass.kernel.record.DecidedIds;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.OnceCommand;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -17,12 +18,7 @@ import java.util.Optional;
  * @param id the client's Idempotency-Key
  */
 @Message(value = 0x0606, format = 2)
-public record MakeDraftOnce(CommandId id, MakeDraft draft) implements HotelCommand, OnceCommand<Hotels> {
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
-
+public record MakeDraftOnce(CommandId id, MakeDraft draft) implements HotelCommand, OnceCommand<Hotels>, AddsRows {
     @Override
     public int tenant() {
         return draft.tenant();

@@ -1,7 +1,6 @@
 package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -17,11 +16,6 @@ record NightsPacked(PackNights cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.nights.pack(cause.ids(), moment.sequence());
-    }
-
-    @Override
-    public Answer answer(Hotels state, Moment moment) {
-        return Answer.done(out -> {});
     }
 
     @Override

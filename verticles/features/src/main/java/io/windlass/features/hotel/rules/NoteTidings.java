@@ -36,6 +36,6 @@ public record NoteTidings(long sequence, int attempt, boolean isDone) implements
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         return state.tidings.awaits(sequence, attempt)
                 ? Outcome.logged(new TidingsNoted(this))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 }

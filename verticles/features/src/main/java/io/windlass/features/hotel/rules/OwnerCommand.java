@@ -15,6 +15,7 @@ import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.time.LocalDate;
@@ -39,15 +40,10 @@ public sealed interface OwnerCommand extends HotelCommand {
      */
     @Message(value = 0x0601, format = 2)
     record PutHotel(Hotel.Id id, Hotel.Profile profile, Denomination money, int accountPartition)
-            implements OwnerCommand, Edit<Hotels> {
+            implements OwnerCommand, Edit<Hotels>, AddsRows {
         @Override
         public Optional<Document> edited(Hotels state) {
             return new CatalogueCommand.DeleteHotel(id).edited(state);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -71,15 +67,10 @@ public sealed interface OwnerCommand extends HotelCommand {
 
     /** Changes a hotel, and keeps the members that its request has left out. */
     @Message(value = 0x060F, format = 3)
-    record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand, Edit<Hotels> {
+    record ChangeHotel(PutHotel put, List<String> kept) implements OwnerCommand, Edit<Hotels>, AddsRows {
         @Override
         public Optional<Document> edited(Hotels state) {
             return put.edited(state);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -103,17 +94,12 @@ public sealed interface OwnerCommand extends HotelCommand {
 
             @Property(value = "The price of a night.", example = "120.00", type = AmountType.class)
             String rate)
-            implements OwnerCommand, Edit<Hotels> {
+            implements OwnerCommand, Edit<Hotels>, AddsRows {
         private static final int TYPES_MAX = 200;
 
         @Override
         public Optional<Document> edited(Hotels state) {
             return new CatalogueCommand.DeleteRoomType(id).edited(state);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -147,12 +133,7 @@ public sealed interface OwnerCommand extends HotelCommand {
             Hotel.Id id,
 
             @Property(value = "The changes.", min = 1, max = 100)
-            List<Change> changes) implements OwnerCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            List<Change> changes) implements OwnerCommand, AddsRows {
         @Override
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             Optional<Hotel> hotel = state.hotel(id);

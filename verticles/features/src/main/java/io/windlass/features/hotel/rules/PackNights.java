@@ -15,6 +15,6 @@ public record PackNights(List<Night.Id> ids) implements HotelCommand {
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         return !state.nights.isPacking() || ids.stream().anyMatch(state.nights::isSingle)
                 ? Outcome.logged(new NightsPacked(this))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 }

@@ -6,6 +6,7 @@ import io.windlass.features.payment.rules.PaymentOrder;
 import io.windlass.features.payment.state.PaymentSettings;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.LastingCommand;
 import io.windlass.kernel.rule.Moment;
@@ -22,13 +23,7 @@ import java.util.Optional;
  */
 @Message(value = 0x060B, format = 2)
 public record PayOnline(Reservation.Id id, String returnUrl, PaymentSettings.Ticket ticket, int partition)
-        implements HotelCommand, LastingCommand<Hotels> {
-
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
-
+        implements HotelCommand, LastingCommand<Hotels>, AddsRows {
     @Override
     public Outcome<Hotels> decide(Hotels state, Moment moment) {
         Optional<Outcome<Hotels>> known = Payable.outcome(state, id, moment);

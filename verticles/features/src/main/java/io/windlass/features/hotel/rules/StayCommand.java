@@ -62,7 +62,7 @@ public sealed interface StayCommand extends HotelCommand {
                     .orElse(Retry.NEVER);
             return dueNanos <= moment.timeNanos() && !folio.isPaying()
                     ? Outcome.logged(new StayEvent.CardMoneyReleased(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+                    : Outcome.answered(Answer.done());
         }
     }
 
@@ -75,7 +75,7 @@ public sealed interface StayCommand extends HotelCommand {
         public Outcome<Hotels> decide(Hotels state, Moment moment) {
             return state.folio(id).schedule().retryNanos() <= moment.timeNanos()
                     ? Outcome.logged(new StayEvent.OpenRefundsRetried(this))
-                    : Outcome.answered(Answer.done(out -> {}));
+                    : Outcome.answered(Answer.done());
         }
     }
 

@@ -27,11 +27,6 @@ public sealed interface StayEvent extends HotelEvent {
         return cause();
     }
 
-    @Override
-    default Answer answer(Hotels state, Moment moment) {
-        return Answer.done(out -> {});
-    }
-
     /** Rooms are held at a hotel that has taxes or fees. */
     @Message(value = 0x0695, format = 3)
     record DraftedWithTaxes(ReservationDrafted drafted, List<Tax> taxes) implements StayEvent {

@@ -1,7 +1,6 @@
 package io.windlass.features.hotel.rules;
 
 import io.windlass.features.hotel.state.Hotels;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -12,11 +11,6 @@ record TidingsNoted(NoteTidings cause) implements HotelEvent {
     @Override
     public void evolve(Hotels state, Moment moment) {
         state.tidings.attempted(cause.sequence(), cause.isDone(), moment.timeNanos());
-    }
-
-    @Override
-    public Answer answer(Hotels state, Moment moment) {
-        return Answer.done(out -> {});
     }
 
     @Override

@@ -16,24 +16,17 @@ public record Aftermath(Reservation.Id id, RefundStatus refund, ChargeStatus cha
     /** The state of a refund. */
     public enum RefundStatus implements StoredCode {
         /** The guest has the money, or nothing else is known. */
-        SUCCEEDED(1),
+        @Code(1)
+        SUCCEEDED,
         /** The money is on its way. */
-        PENDING(2),
+        @Code(2)
+        PENDING,
         /** The wallet has refused it, and the node tries again. */
-        OPEN(3),
+        @Code(3)
+        OPEN,
         /** The provider has refused it or taken it back. */
-        FAILED(4);
-
-        private final int code;
-
-        RefundStatus(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(4)
+        FAILED;
 
         @Override
         public String word() {
@@ -44,22 +37,14 @@ public record Aftermath(Reservation.Id id, RefundStatus refund, ChargeStatus cha
     /** The state of a charge by card. */
     public enum ChargeStatus implements StoredCode {
         /** The hotel has the money. */
-        PAID(1),
+        @Code(1)
+        PAID,
         /** The guest's bank holds it. */
-        DISPUTED(2),
+        @Code(2)
+        DISPUTED,
         /** The provider has taken it back. */
-        CHARGED_BACK(3);
-
-        private final int code;
-
-        ChargeStatus(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        CHARGED_BACK;
 
         @Override
         public String word() {

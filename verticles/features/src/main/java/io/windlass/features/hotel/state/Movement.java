@@ -22,51 +22,39 @@ public record Movement(
     /** The purpose of a movement. */
     public enum Kind implements StoredCode {
         /** The guest pays. */
-        PAYMENT(1),
+        @Code(1)
+        PAYMENT,
         /** The guest gets a difference back. */
-        REFUND(2),
+        @Code(2)
+        REFUND,
         /** The guest gets money back after the cancellation. */
-        CANCELLATION_REFUND(3);
-
-        private final int code;
-
-        Kind(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        CANCELLATION_REFUND
     }
 
     /** The state of a movement. */
     public enum State implements StoredCode {
         /** The wallet or the payment system has not answered. */
-        ORDERED(1),
+        @Code(1)
+        ORDERED,
         /** The checkout page is open, or the provider has not confirmed the refund. */
-        PENDING(2),
+        @Code(2)
+        PENDING,
         /** The money has moved. */
-        SUCCEEDED(3),
+        @Code(3)
+        SUCCEEDED,
         /** The wallet has refused the refund, and the node tries again. */
-        OPEN(4),
+        @Code(4)
+        OPEN,
         /** The money has not moved. */
-        FAILED(5),
+        @Code(5)
+        FAILED,
         /** The guest's bank holds the payment. */
-        DISPUTED(6),
+        @Code(6)
+        DISPUTED,
         /** The provider has taken the payment back. */
-        CHARGED_BACK(7);
-
-        private final int code;
-
-        State(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(7)
+        CHARGED_BACK
     }
 
     /**

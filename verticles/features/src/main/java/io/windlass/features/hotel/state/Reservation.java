@@ -146,55 +146,45 @@ public record Reservation(
     /** The state of a refund. */
     public enum Giving implements StoredCode {
         /** No refund is due. */
-        NOTHING(0),
+        @Code(0)
+        NOTHING,
         /** The refund was ordered. */
-        OPEN(1),
+        @Code(1)
+        OPEN,
         /** The refund was made. */
-        DONE(2),
+        @Code(2)
+        DONE,
         /** The wallet or the provider refused the refund; the next cancellation retries it. */
-        REFUSED(3);
-
-        private final int code;
-
-        Giving(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        REFUSED
     }
 
     /** The state of a reservation. */
     public enum Status implements StoredCode {
         /** The rooms are held until the draft expires. */
-        DRAFT(1),
+        @Code(1)
+        DRAFT,
         /** The payment is in progress. */
-        PENDING(2),
+        @Code(2)
+        PENDING,
         /** The payment succeeded. */
-        PAID(3),
+        @Code(3)
+        PAID,
         /** The reservation was cancelled. */
-        CANCELLED(4),
+        @Code(4)
+        CANCELLED,
         /** The draft was not paid in time. */
-        EXPIRED(5),
+        @Code(5)
+        EXPIRED,
         /** The guest has arrived. Only events of format 3 write this and the following. */
-        CHECKED_IN(6),
+        @Code(6)
+        CHECKED_IN,
         /** The guest has left. */
-        CHECKED_OUT(7),
+        @Code(7)
+        CHECKED_OUT,
         /** The guest has not come. */
-        NO_SHOW(8);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(8)
+        NO_SHOW;
 
         @Override
         public String word() {

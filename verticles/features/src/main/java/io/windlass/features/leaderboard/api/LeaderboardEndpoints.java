@@ -145,7 +145,7 @@ public final class LeaderboardEndpoints {
         return new Finding.Found<>(taken.map(
                         existing -> command.differences(state, existing, creation.isAscending(), creation.zone()))
                 .map(differs -> Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write))
-                .orElse(Answer.done(out -> {})));
+                .orElse(Answer.done()));
     }
 
     private static Read<Verb.Intent<Leaderboards>> readReport(Request request) {

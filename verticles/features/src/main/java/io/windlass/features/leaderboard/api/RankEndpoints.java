@@ -203,7 +203,7 @@ public final class RankEndpoints {
 
     private static Answer mayWatch(Request request, Leaderboards state, Leaderboard leaderboard) {
         return leaderboard.rules().isRankedHere()
-                ? Answer.done(out -> {})
+                ? Answer.done()
                 : Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
     }
 

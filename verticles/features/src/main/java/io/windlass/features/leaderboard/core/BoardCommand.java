@@ -6,7 +6,9 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.endpoint.SharedTable;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Command;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -68,15 +70,11 @@ public sealed interface BoardCommand extends LeaderboardCommand {
      * @param zone the time zone of the resets
      */
     @Message(value = 0x020A, format = 3)
-    record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone) implements LeaderboardCommand {
+    record CreateLeaderboard(OpenLeaderboard opening, boolean isAscending, String zone)
+            implements LeaderboardCommand, AddsRows {
         /** This command, or one that every release knows if that says the same. */
         public Command<Leaderboards> inOldestFormat() {
             return isAscending || !zone.equals(Cron.UTC) ? this : opening;
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -128,12 +126,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
 
     /** Deletes a leaderboard with all its seasons. */
     @Message(value = 0x020C, format = 3)
-    record DeleteLeaderboard(int tenant, String id, long spread) implements BoardCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record DeleteLeaderboard(int tenant, String id, long spread) implements BoardCommand, FreesSpace {
         /** A retry must succeed while other partitions have it: only a success is passed on. */
         @Override
         public Outcome<Leaderboards> missing() {

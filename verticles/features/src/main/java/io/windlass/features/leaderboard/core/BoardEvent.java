@@ -96,7 +96,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
         @Override
         public Answer answer(Leaderboards state, Moment moment) {
             return request.map(asked -> asked.answer(state, state.leaderboard(leaderboard)))
-                    .orElse(Answer.done(out -> {}));
+                    .orElse(Answer.done());
         }
 
         @Override

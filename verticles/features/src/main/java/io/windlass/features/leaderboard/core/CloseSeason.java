@@ -28,6 +28,6 @@ record CloseSeason(@Width(4) long leaderboard, @Width(4) long season) implements
                         new BoardEvent.SeasonEnded(
                                 leaderboard, season, state.lifecycle().nextEnd(row, moment), Optional.empty()),
                         new SeasonClosed(this))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 }

@@ -178,7 +178,7 @@ public final class Lifecycle {
         }
         return Optional.of(Outcome.answered(
                 number < next
-                        ? Answer.done(out -> {})
+                        ? Answer.done()
                         : new Unavailable(
                                 Unavailable.Reason.STARTING, "an earlier leaderboard is still being opened")));
     }

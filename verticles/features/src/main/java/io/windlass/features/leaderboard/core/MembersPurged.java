@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -11,10 +10,5 @@ record MembersPurged(PurgeMembers cause) implements LeaderboardEvent, RecordEven
     @Override
     public void evolve(Leaderboards state, Moment moment) {
         cause.members().forEach(member -> state.tombstone(member).ifPresent(state::purge));
-    }
-
-    @Override
-    public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.done(out -> {});
     }
 }

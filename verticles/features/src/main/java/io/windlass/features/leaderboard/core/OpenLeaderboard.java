@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.features.leaderboard.core.Leaderboard.Rules;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
@@ -22,14 +23,9 @@ import java.util.function.Function;
  */
 @Message(value = 0x0201, format = 1)
 public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, String reset)
-        implements LeaderboardCommand {
+        implements LeaderboardCommand, AddsRows {
     /** The value of {@code spread} that requests the next free number. */
     public static final long NEXT = -1;
-
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {

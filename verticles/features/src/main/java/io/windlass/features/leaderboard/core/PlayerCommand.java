@@ -8,6 +8,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.Event;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.IdempotentCommand;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Notice;
@@ -104,11 +105,6 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
         public void evolve(Leaderboards state, Moment moment) {
             state.profiles().change(state.leaderboard(cause.leaderboard), cause.player, cause.change);
         }
-
-        @Override
-        public Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(out -> {});
-        }
     }
 
     /**
@@ -118,12 +114,7 @@ public sealed interface PlayerCommand extends LeaderboardCommand {
      * @param isSpread see {@link ReportScore}
      */
     @Message(value = 0x0211, format = 3)
-    record RemovePlayer(Player player, Optional<Long> season, boolean isSpread) implements PlayerCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record RemovePlayer(Player player, Optional<Long> season, boolean isSpread) implements PlayerCommand, FreesSpace {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             Optional<Leaderboard> now = state.find(player.leaderboardName());

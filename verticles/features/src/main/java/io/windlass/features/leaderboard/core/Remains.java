@@ -9,6 +9,7 @@ import io.windlass.kernel.record.Records;
 import io.windlass.kernel.record.SortedRecords;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import io.windlass.kernel.table.Key;
@@ -46,18 +47,13 @@ public final class Remains {
      * @param next the season to go on with, if there are no members; -1 when all is freed
      */
     @Message(value = 0x0212, format = 3)
-    record ClearRemains(Rest rest, List<Id128> members, long next) implements LeaderboardCommand {
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
-
+    record ClearRemains(Rest rest, List<Id128> members, long next) implements LeaderboardCommand, FreesSpace {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
             Remains remains = state.remains();
             boolean isDue = remains.rests.find(rest.leaderboard).equals(Optional.of(rest))
                     && (members.isEmpty() || members.stream().anyMatch(one -> remains.has(rest, one)));
-            return isDue ? Outcome.logged(new RemainsCleared(this)) : Outcome.answered(Answer.done(out -> {}));
+            return isDue ? Outcome.logged(new RemainsCleared(this)) : Outcome.answered(Answer.done());
         }
     }
 
@@ -67,11 +63,6 @@ public final class Remains {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             state.remains().clear(cause);
-        }
-
-        @Override
-        public Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(out -> {});
         }
     }
 

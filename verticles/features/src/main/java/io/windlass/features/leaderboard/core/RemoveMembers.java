@@ -5,6 +5,7 @@ import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -20,12 +21,7 @@ import java.util.Optional;
  * @param players the members to remove
  */
 @Message(value = 0x0205, format = 1)
-public record RemoveMembers(int tenant, String leaderboard, List<Player> players) implements MemberChange {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+public record RemoveMembers(int tenant, String leaderboard, List<Player> players) implements MemberChange, FreesSpace {
     @Override
     public void write(Sink sink) {
         sink.u32(tenant).text(leaderboard).u32(players.size());

@@ -3,6 +3,7 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Width;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -20,12 +21,7 @@ import java.util.Optional;
  */
 @Message(value = 0x0207, format = 1)
 public record RevokeScores(Player player, @Width(4) long season, long from, String reason, Held then, long revokedAt)
-        implements LeaderboardCommand {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+        implements LeaderboardCommand, FreesSpace {
     /** The key of the user in that season. */
     Id128 member() {
         return Leaderboard.member(player.member(), season);

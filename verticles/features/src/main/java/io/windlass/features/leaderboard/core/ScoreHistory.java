@@ -140,7 +140,7 @@ public final class ScoreHistory implements Question<Leaderboards> {
         }
         command =
                 new RevokeScores(player, leaderboard.season(), from.sequence(), reason, held, leaderboard.revokedAt());
-        return new Finding.Found<>(Answer.done(out -> {}));
+        return new Finding.Found<>(Answer.done());
     }
 
     private static Finding<Leaderboards> refused(LeaderboardRejection why) {

@@ -1,6 +1,5 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;
@@ -17,10 +16,5 @@ record SeasonClosed(CloseSeason cause) implements LeaderboardEvent, RecordEvent<
     public void evolve(Leaderboards state, Moment moment) {
         Leaderboard row = state.leaderboard(cause.leaderboard());
         state.lifecycle().closeSeason(row, Cron.end(state.resetOf(row), Cron.UTC, moment.timeNanos()), moment);
-    }
-
-    @Override
-    public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.done(out -> {});
     }
 }

@@ -18,7 +18,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
     }
 
     private static Outcome<Leaderboards> loggedIf(boolean isNew, WinnersEvent event) {
-        return isNew ? Outcome.logged(event) : Outcome.answered(Answer.done(out -> {}));
+        return isNew ? Outcome.logged(event) : Outcome.answered(Answer.done());
     }
 
     /** Brings the members of the earlier hops to a partition; back at the first, they are all. */
@@ -74,12 +74,7 @@ sealed interface WinnersCommand extends LeaderboardCommand {
     }
 
     /** An event of these commands. */
-    sealed interface WinnersEvent extends LeaderboardEvent, RecordEvent<Leaderboards> {
-        @Override
-        default Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(out -> {});
-        }
-    }
+    sealed interface WinnersEvent extends LeaderboardEvent, RecordEvent<Leaderboards> {}
 
     @Message(value = 0x028F, format = 3)
     record TallyPassed(PassTally cause) implements WinnersEvent {

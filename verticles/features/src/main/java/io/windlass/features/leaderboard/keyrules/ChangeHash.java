@@ -33,22 +33,16 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
 
     /** The Redis commands. */
     public enum Mode implements StoredCode {
-        HSET(1),
-        HMSET(2),
-        HSETNX(3),
-        HINCRBY(4),
-        HDEL(5);
-
-        private final int code;
-
-        Mode(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(1)
+        HSET,
+        @Code(2)
+        HMSET,
+        @Code(3)
+        HSETNX,
+        @Code(4)
+        HINCRBY,
+        @Code(5)
+        HDEL
     }
 
     /** A field with its value, its increment in digits, or an empty text for a removal. */

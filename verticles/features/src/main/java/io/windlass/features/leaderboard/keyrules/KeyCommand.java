@@ -14,6 +14,7 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Deadlines;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -67,14 +68,9 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
      * @param unitMillis the unit of the answer
      */
     @Message(value = 0x0262, format = 3)
-    record ReadExpiry(int tenant, String key, int unitMillis) implements KeyCommand {
+    record ReadExpiry(int tenant, String key, int unitMillis) implements KeyCommand, FreesSpace {
         public static final long LASTING = -1;
         public static final long MISSING = -2;
-
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
@@ -95,13 +91,8 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
      * @param isExpiry whether the key stays unless it has expired
      */
     @Message(value = 0x0263, format = 3)
-    record DeleteKey(int tenant, String key, boolean isExpiry) implements KeyCommand {
+    record DeleteKey(int tenant, String key, boolean isExpiry) implements KeyCommand, FreesSpace {
         private static final int DUE_MAX = 1_000;
-
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
@@ -139,14 +130,9 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
     /** Frees fields of a deleted hash. Sent by the node, perhaps more than once. */
     @Message(value = 0x0265, format = 3)
-    record PurgeFields(long hash, List<String> fields) implements KeyCommand {
+    record PurgeFields(long hash, List<String> fields) implements KeyCommand, FreesSpace {
         private static final int FIELDS_MAX = 200;
         private static final int DUE_FIELDS_MAX = 4_000;
-
-        @Override
-        public boolean isFreeing() {
-            return true;
-        }
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {

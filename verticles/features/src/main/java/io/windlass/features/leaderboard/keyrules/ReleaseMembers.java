@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -18,15 +19,11 @@ import java.util.Optional;
  * @param copied at most {@link ReplaceMembers#MEMBERS_MAX} members, with the scores of the copy
  */
 @Message(value = 0x0267, format = 3)
-public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member> copied) implements KeyCommand {
+public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member> copied)
+        implements KeyCommand, FreesSpace {
     @Override
     public int bytes() {
         return KeyCommand.super.bytes() + copied.size() * ReplaceMembers.MEMBER_BYTES;
-    }
-
-    @Override
-    public boolean isFreeing() {
-        return true;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -19,7 +20,8 @@ import java.util.Optional;
  * @param conditions the options of {@code EXPIRE} as bits
  */
 @Message(value = 0x0261, format = 3)
-public record SetExpiry(int tenant, String key, long millis, boolean isRelative, int conditions) implements KeyCommand {
+public record SetExpiry(int tenant, String key, long millis, boolean isRelative, int conditions)
+        implements KeyCommand, FreesSpace {
     /** {@code NX}: only a key that does not expire. */
     public static final int IF_LASTING = 1;
 
@@ -35,11 +37,6 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
     /** The command of {@code PERSIST}. */
     public static SetExpiry never(int tenant, String key) {
         return new SetExpiry(tenant, key, KeyRow.NEVER, false, IF_EXPIRING);
-    }
-
-    @Override
-    public boolean isFreeing() {
-        return true;
     }
 
     @Override

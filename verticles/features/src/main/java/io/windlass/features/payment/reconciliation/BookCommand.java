@@ -11,6 +11,7 @@ import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -30,13 +31,7 @@ public sealed interface BookCommand extends PaymentCommand {
             UtcDay day,
             Reconciliation.Counts counts,
             List<Mismatch> kept,
-            @Since(2) String psp) implements BookCommand {
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            @Since(2) String psp) implements BookCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return Outcome.logged(new BookEvent.Reconciled(this));

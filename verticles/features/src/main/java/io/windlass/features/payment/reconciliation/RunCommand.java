@@ -8,6 +8,7 @@ import io.windlass.features.payment.state.UtcDay;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.time.LocalDate;
@@ -23,12 +24,7 @@ public sealed interface RunCommand extends PaymentCommand {
 
             @Property(value = "The day in UTC; today by default.", example = "2027-01-01")
             Optional<LocalDate> date)
-            implements RunCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            implements RunCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<UtcDay> day =
@@ -41,13 +37,7 @@ public sealed interface RunCommand extends PaymentCommand {
 
     /** Starts the nightly run of a day, once. Sent by the node. */
     @Message(value = 0x071A, format = 2)
-    record StartNight(int tenant, UtcDay day) implements RunCommand {
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record StartNight(int tenant, UtcDay day) implements RunCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             boolean isCovered = state.reconciliations

@@ -47,7 +47,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
     /** A part with its text and its lines. */
     private static final int PART_BYTES = 4 << 20;
 
-    private static final Answer GO_ON = Answer.done(out -> {});
+    private static final Answer GO_ON = Answer.done();
 
     private final PageRequest request;
     private final UtcDay day;
@@ -144,7 +144,7 @@ public final class Upload implements Page.Parts<Payments>, Question<Payments> {
         Step<Payments, Answer> store = Plan.submit(Home.intent(
                 tenant, new BookCommand.Reconcile(tenant, day, comparison.counts(), comparison.kept(0), psp)));
         return Plan.submit(Home.intent(tenant, new ModeCommand.OpenBooks(tenant, Psp.SANDBOX)))
-                        .then(() -> store);
+                .then(() -> store);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.windlass.features.payment.state.StripeAccount;
 import io.windlass.features.payment.state.TenantBooks;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Tenant;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.ArrayList;
@@ -62,13 +63,7 @@ public sealed interface ModeCommand extends PaymentCommand {
 
     /** Sets a tenant's own account at Stripe. */
     @Message(value = 0x0721, format = 3)
-    record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret) implements ModeCommand {
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record PutStripeAccount(StripeAccount account, boolean keepsWebhookSecret) implements ModeCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<StripeAccount> before = state.stripe.accounts.find(account.tenant());

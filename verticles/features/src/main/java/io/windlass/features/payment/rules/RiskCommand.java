@@ -13,6 +13,7 @@ import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.Optional;
 public sealed interface RiskCommand extends PaymentCommand {
     /** Replaces the risk rules of a tenant. */
     @Message(value = 0x0716, format = 2)
-    record PutRiskRules(RiskRules rules) implements RiskCommand, Edit<Payments> {
+    record PutRiskRules(RiskRules rules) implements RiskCommand, Edit<Payments>, AddsRows {
         @Override
         public Optional<Document> edited(Payments state) {
             int tenant = rules.tenant();
@@ -30,11 +31,6 @@ public sealed interface RiskCommand extends PaymentCommand {
                     .find(tenant)
                     .orElse(RiskRules.none(tenant))
                     .masked());
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         /** Checks the limits: one with a misspelt currency would let every payment pass. */

@@ -16,6 +16,7 @@ import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -30,15 +31,10 @@ public sealed interface SellerCommand extends PaymentCommand {
             String name,
             Denomination money,
             int fee,
-            @Since(2) String stripeAccount) implements SellerCommand, Edit<Payments> {
+            @Since(2) String stripeAccount) implements SellerCommand, Edit<Payments>, AddsRows {
         @Override
         public Optional<Document> edited(Payments state) {
             return Seller.find(state, id);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         /** The row of a new seller. */
@@ -64,15 +60,10 @@ public sealed interface SellerCommand extends PaymentCommand {
     /** Changes a seller, and keeps the members that its request has left out. */
     @Message(value = 0x0723, version = 2, format = 3)
     record ChangeSeller(PutSeller put, boolean keepsFee, boolean keepsAccount)
-            implements SellerCommand, Edit<Payments> {
+            implements SellerCommand, Edit<Payments>, AddsRows {
         @Override
         public Optional<Document> edited(Payments state) {
             return Seller.find(state, put.id);
-        }
-
-        @Override
-        public boolean isOpening() {
-            return true;
         }
 
         @Override
@@ -116,15 +107,10 @@ public sealed interface SellerCommand extends PaymentCommand {
      */
     @Message(value = 0x0724, format = 3)
     record RequestPayout(Payout.Id id, String sellerId, String amount, Psp ofNode, boolean isManual)
-            implements SellerCommand {
+            implements SellerCommand, AddsRows {
         private static final Unavailable SORTING = new Unavailable(
                 Unavailable.Reason.STARTING,
                 "the money of another provider or mode is being set apart:" + " send the same request again");
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
 
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
@@ -168,13 +154,7 @@ public sealed interface SellerCommand extends PaymentCommand {
             Payout.Id id,
             String sellerId,
             String amount,
-            @Since(2) boolean isStripe) implements SellerCommand {
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            @Since(2) boolean isStripe) implements SellerCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             if (state.books.isOpen(id.tenant())) {

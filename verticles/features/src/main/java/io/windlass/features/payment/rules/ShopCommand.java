@@ -17,6 +17,7 @@ import io.windlass.kernel.field.FieldType;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Since;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.HashSet;
@@ -60,12 +61,7 @@ public sealed interface ShopCommand extends PaymentCommand {
             String token,
             String secret,
             @Since(2) boolean isStripe)
-            implements ShopCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            implements ShopCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             return state.details.contains(id)
@@ -212,12 +208,7 @@ public sealed interface ShopCommand extends PaymentCommand {
 
     /** Opens a payment that has descriptions, metadata or a cancel address. */
     @Message(value = 0x071E, version = 2, format = 3)
-    record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record DescribePayment(OpenPayment opening, PaymentDetails details) implements ShopCommand, AddsRows {
         @Override
         public int bytes() {
             return 16_384;

@@ -6,19 +6,21 @@ import java.util.Optional;
 /** The test cards of the sandbox. Only the constant is stored, never a card number. */
 public enum Card implements StoredCode {
     /** The charge succeeds. */
-    PAYS(1, "4242424242424242"),
+    @Code(1)
+    PAYS("4242424242424242"),
     /** The charge is declined. */
-    DECLINED(2, "4000000000000002"),
+    @Code(2)
+    DECLINED("4000000000000002"),
     /** The charge succeeds after the buyer confirms it. */
-    ASKS(3, "4000002760003184"),
+    @Code(3)
+    ASKS("4000002760003184"),
     /** The charge succeeds, but the provider sends no answer. */
-    TIMES_OUT(4, "4000000000000077");
+    @Code(4)
+    TIMES_OUT("4000000000000077");
 
-    private final int code;
     private final String digits;
 
-    Card(int code, String digits) {
-        this.code = code;
+    Card(String digits) {
         this.digits = digits;
     }
 
@@ -31,10 +33,5 @@ public enum Card implements StoredCode {
             }
         }
         return Optional.empty();
-    }
-
-    @Override
-    public int code() {
-        return code;
     }
 }

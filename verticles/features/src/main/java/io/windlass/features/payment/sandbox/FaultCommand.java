@@ -8,6 +8,7 @@ import io.windlass.features.payment.state.Refund;
 import io.windlass.features.wallet.orders.AmountType;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Deadlines;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -50,13 +51,7 @@ public sealed interface FaultCommand extends PaymentCommand {
 
             @Property(value = "Whether the node learns of it only after 10 seconds.", defaultValue = "false")
             boolean webhookLost)
-            implements FaultCommand {
-
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            implements FaultCommand, AddsRows {
         @Override
         public Outcome<Payments> decide(Payments state, Moment moment) {
             Optional<Payment> payment = state.payments.find(id);

@@ -18,29 +18,28 @@ public record BalanceEntry(String entryId, Kind kind, Amount gross, long fee, Or
     /** The kinds of entry. */
     public enum Kind implements StoredCode {
         /** A charge, a refund or a dispute, or the reversal of one. */
-        PAYMENT(1, Ledger.UNALLOCATED),
+        @Code(1)
+        PAYMENT(Ledger.UNALLOCATED),
         /** A transfer to a connected account, or its reversal. */
-        TRANSFER(2, Ledger.UNALLOCATED),
+        @Code(2)
+        TRANSFER(Ledger.UNALLOCATED),
         /** A fee that belongs to no other entry. */
-        FEE(3, Ledger.COSTS),
+        @Code(3)
+        FEE(Ledger.COSTS),
         /** A payout to the bank, or its reversal. */
-        BANK(4, Ledger.SETTLED),
+        @Code(4)
+        BANK(Ledger.SETTLED),
         /** A top-up, a reserve, or anything else. */
-        OTHER(5, Ledger.UNALLOCATED),
+        @Code(5)
+        OTHER(Ledger.UNALLOCATED),
         /** A charge or a transfer that another tenant of the same account books. */
-        FOREIGN(6, Ledger.UNALLOCATED);
+        @Code(6)
+        FOREIGN(Ledger.UNALLOCATED);
 
-        private final int code;
         private final String account;
 
-        Kind(int code, String account) {
-            this.code = code;
+        Kind(String account) {
             this.account = account;
-        }
-
-        @Override
-        public int code() {
-            return code;
         }
 
         /** The account for an entry that belongs to none of our payments and payouts. */

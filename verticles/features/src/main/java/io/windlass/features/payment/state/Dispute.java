@@ -40,27 +40,25 @@ public record Dispute(
     /** The states of a dispute. It only ever moves to a later one: a bank may reverse a loss. */
     public enum Status implements StoredCode {
         /** The bank asks about the charge and has taken no money. */
-        INQUIRY(1, WebhookEvents.DISPUTE_OPENED),
+        @Code(1)
+        INQUIRY(WebhookEvents.DISPUTE_OPENED),
         /** The inquiry ended without a chargeback. */
-        CLOSED(2, WebhookEvents.DISPUTE_CLOSED),
+        @Code(2)
+        CLOSED(WebhookEvents.DISPUTE_CLOSED),
         /** The bank has taken the money and has yet to decide. */
-        OPEN(3, WebhookEvents.DISPUTE_OPENED),
+        @Code(3)
+        OPEN(WebhookEvents.DISPUTE_OPENED),
         /** The buyer keeps the money. */
-        LOST(4, WebhookEvents.DISPUTE_LOST),
+        @Code(4)
+        LOST(WebhookEvents.DISPUTE_LOST),
         /** The money is back. */
-        WON(5, WebhookEvents.DISPUTE_WON);
+        @Code(5)
+        WON(WebhookEvents.DISPUTE_WON);
 
-        private final int code;
         private final String event;
 
-        Status(int code, String event) {
-            this.code = code;
+        Status(String event) {
             this.event = event;
-        }
-
-        @Override
-        public int code() {
-            return code;
         }
 
         @Override

@@ -43,29 +43,28 @@ public record Mismatch(
     /** The kinds of difference. */
     public enum Kind implements StoredCode {
         /** Only the file has the entry. */
-        MISSING_HERE(1, "correct: the provider has an entry that the books lack"),
+        @Code(1)
+        MISSING_HERE("correct: the provider has an entry that the books lack"),
         /** Only our books have the entry. */
-        MISSING_THERE(2, "accept if the file of the next day has it, else correct"),
+        @Code(2)
+        MISSING_THERE("accept if the file of the next day has it, else correct"),
         /** The amounts differ. */
-        AMOUNT(3, "correct: the provider's amount counts"),
+        @Code(3)
+        AMOUNT("correct: the provider's amount counts"),
         /** The entry succeeded on one side only. */
-        STATUS(4, "correct: the provider's status counts"),
+        @Code(4)
+        STATUS("correct: the provider's status counts"),
         /** The file has the entry more than once. */
-        DUPLICATE(5, "ask the provider: a buyer may have paid twice"),
+        @Code(5)
+        DUPLICATE("ask the provider: a buyer may have paid twice"),
         /** The balance of an account differs from the sum of its payments. */
-        LEDGER(6, "look for a foreign transfer in the statement; correct restores the balance");
+        @Code(6)
+        LEDGER("look for a foreign transfer in the statement; correct restores the balance");
 
-        private final int code;
         private final String suggestion;
 
-        Kind(int code, String suggestion) {
-            this.code = code;
+        Kind(String suggestion) {
             this.suggestion = suggestion;
-        }
-
-        @Override
-        public int code() {
-            return code;
         }
 
         @Override
@@ -81,20 +80,11 @@ public record Mismatch(
     /** The ways to resolve a mismatch. */
     public enum Action implements StoredCode {
         /** The difference is booked. */
-        CORRECT(1),
+        @Code(1)
+        CORRECT,
         /** No money moves. */
-        ACCEPT(2);
-
-        private final int code;
-
-        Action(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(2)
+        ACCEPT
     }
 
     /** A mismatch that gets its id when it is stored. */

@@ -96,28 +96,23 @@ public record Payment(
     /** The state of a payment. */
     public enum Status implements StoredCode {
         /** The buyer has to pay. */
-        REQUIRES_ACTION(1),
+        @Code(1)
+        REQUIRES_ACTION,
         /** The provider accepted the card and has not confirmed the charge. */
-        PROCESSING(2),
+        @Code(2)
+        PROCESSING,
         /** The provider confirmed the charge. */
-        SUCCEEDED(3),
+        @Code(3)
+        SUCCEEDED,
         /** The time to pay ran out, the payment was refused, or its charge has failed later. */
-        FAILED(4),
+        @Code(4)
+        FAILED,
         /** The shop cancelled the payment. */
-        CANCELLED(5),
+        @Code(5)
+        CANCELLED,
         /** The provider has not answered: perhaps the buyer has paid. */
-        UNKNOWN(6);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(6)
+        UNKNOWN;
 
         @Override
         public String word() {

@@ -9,6 +9,6 @@ public interface PaymentEvent extends RecordEvent<Payments> {
     /** The empty answer, for commands that the node sends itself. */
     @Override
     default Answer answer(Payments state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 }

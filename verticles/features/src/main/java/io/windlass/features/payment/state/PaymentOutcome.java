@@ -30,36 +30,35 @@ public record PaymentOutcome(String subject, News news, int refusal, long amount
     /** The kinds of outcome. */
     public enum News implements StoredCode {
         /** The buyer can pay. */
-        OPENED(1),
+        @Code(1)
+        OPENED,
         /** The payment was not opened. */
-        REFUSED(2),
+        @Code(2)
+        REFUSED,
         /** The buyer has paid. */
-        PAID(3),
+        @Code(3)
+        PAID,
         /** The payment failed or was cancelled. */
-        ENDED(4),
+        @Code(4)
+        ENDED,
         /** The payment was cancelled or refunded as ordered. */
-        GIVEN_BACK(5),
+        @Code(5)
+        GIVEN_BACK,
         /** The provider has not confirmed a refund. This and the following are later news. */
-        REFUND_PENDING(6),
+        @Code(6)
+        REFUND_PENDING,
         /** The provider has confirmed a refund. */
-        REFUND_SUCCEEDED(7),
+        @Code(7)
+        REFUND_SUCCEEDED,
         /** A refund has failed. */
-        REFUND_FAILED(8),
+        @Code(8)
+        REFUND_FAILED,
         /** The charge is disputed; PAID follows if the dispute is won. */
-        DISPUTED(9),
+        @Code(9)
+        DISPUTED,
         /** The charge was taken back for good. */
-        CHARGED_BACK(10);
-
-        private final int code;
-
-        News(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(10)
+        CHARGED_BACK
     }
 
     /** A command of the ordering feature, which payments write but never decide. */

@@ -27,22 +27,14 @@ public record Payout(Id id, String sellerId, long amount, Status status, long du
     /** The state of a payout. */
     public enum Status implements StoredCode {
         /** The payout is not confirmed yet. */
-        PROCESSING(1),
+        @Code(1)
+        PROCESSING,
         /** The seller has the money. */
-        PAID(2),
+        @Code(2)
+        PAID,
         /** The transfer was stopped, refused or reversed; the amount is payable again. */
-        FAILED(3);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        FAILED;
 
         @Override
         public String word() {

@@ -16,38 +16,38 @@ public record ProviderReport(Kind kind, String providerId, String refundId, long
     /** The kinds of report. */
     public enum Kind implements StoredCode {
         /** The provider has a refund and has not completed it. */
-        REFUND_PENDING(1),
+        @Code(1)
+        REFUND_PENDING,
         /** The buyer has a refund. */
-        REFUND_SUCCEEDED(2),
+        @Code(2)
+        REFUND_SUCCEEDED,
         /** A refund was refused, or came back. */
-        REFUND_FAILED(3),
+        @Code(3)
+        REFUND_FAILED,
         /** See {@link Dispute.Status#INQUIRY}. */
-        DISPUTE_INQUIRY(4),
+        @Code(4)
+        DISPUTE_INQUIRY,
         /** See {@link Dispute.Status#CLOSED}. */
-        DISPUTE_CLOSED(5),
+        @Code(5)
+        DISPUTE_CLOSED,
         /** See {@link Dispute.Status#OPEN}. */
-        DISPUTE_OPEN(6),
+        @Code(6)
+        DISPUTE_OPEN,
         /** See {@link Dispute.Status#LOST}. */
-        DISPUTE_LOST(7),
+        @Code(7)
+        DISPUTE_LOST,
         /** See {@link Dispute.Status#WON}. */
-        DISPUTE_WON(8),
+        @Code(8)
+        DISPUTE_WON,
         /** The charge has failed, before or after its success. */
-        CHARGE_FAILED(9),
+        @Code(9)
+        CHARGE_FAILED,
         /** Some charge of the payment has failed; it may be a declined attempt. */
-        CHARGE_DOUBTED(10),
+        @Code(10)
+        CHARGE_DOUBTED,
         /** A debit of the sandbox has succeeded. */
-        DEBIT_SUCCEEDED(11);
-
-        private final int code;
-
-        Kind(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(11)
+        DEBIT_SUCCEEDED
     }
 
     /** A report about the charge. */

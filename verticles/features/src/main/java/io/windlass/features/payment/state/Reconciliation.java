@@ -39,24 +39,17 @@ public record Reconciliation(
     /** The progress of a reconciliation. */
     public enum Stage implements StoredCode {
         /** The provider's entries are being compared. */
-        PROVIDER(1),
+        @Code(1)
+        PROVIDER,
         /** The ledger is being audited. */
-        LEDGER(2),
+        @Code(2)
+        LEDGER,
         /** All mismatches are known. */
-        FINISHED(3),
+        @Code(3)
+        FINISHED,
         /** The audit of the ledger gave no result. */
-        FAILED(4);
-
-        private final int code;
-
-        Stage(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(4)
+        FAILED
     }
 
     /** The totals of a comparison. */

@@ -18,22 +18,14 @@ public record RefundStanding(
     /** The states of a refund. It only ever moves to a later one. */
     public enum Status implements StoredCode {
         /** The provider has not confirmed it. */
-        PENDING(1),
+        @Code(1)
+        PENDING,
         /** The provider has confirmed it. */
-        SUCCEEDED(2),
+        @Code(2)
+        SUCCEEDED,
         /** The buyer has not got the money, and the booking is undone. */
-        FAILED(3);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        FAILED;
 
         @Override
         public String word() {
@@ -44,22 +36,14 @@ public record RefundStanding(
     /** The causes of a refund. */
     public enum Origin implements StoredCode {
         /** A client or a hotel asked for it. */
-        REQUEST(1),
+        @Code(1)
+        REQUEST,
         /** The buyer paid after the end of the payment. */
-        LATE_CHARGE(2),
+        @Code(2)
+        LATE_CHARGE,
         /** Somebody made it at the provider. */
-        PROVIDER(3);
-
-        private final int code;
-
-        Origin(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        PROVIDER
     }
 
     static RefundStanding of(Refund.Id id, Origin origin, Status status) {

@@ -23,21 +23,13 @@ public record RiskReview(
     /** The answer of the service. */
     public enum Decision implements StoredCode {
         /** The buyer may pay. */
-        APPROVE(1),
+        @Code(1)
+        APPROVE,
         /** The payment fails. */
-        REJECT(2),
+        @Code(2)
+        REJECT,
         /** The service is asked again. */
-        NONE(3);
-
-        private final int code;
-
-        Decision(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        NONE
     }
 }

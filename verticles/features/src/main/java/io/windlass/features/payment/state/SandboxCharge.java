@@ -31,26 +31,19 @@ public record SandboxCharge(
     /** The fates of a refund. */
     public enum Refunding implements StoredCode {
         /** It succeeds at once. */
-        SUCCEEDS(1),
+        @Code(1)
+        SUCCEEDS,
         /** The sandbox refuses it. */
-        FAILS(2),
+        @Code(2)
+        FAILS,
         /** It is pending for a day. */
-        WAITS(3),
+        @Code(3)
+        WAITS,
         /** The sandbox makes it and answers with 500. */
-        ERRS(4);
+        @Code(4)
+        ERRS;
 
         private static final long DAY_NANOS = 86_400_000_000_000L;
-
-        private final int code;
-
-        Refunding(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
 
         long waitNanos() {
             return this == WAITS ? DAY_NANOS : LOOK_UP_NANOS;

@@ -30,20 +30,11 @@ public record SettlementItem(
     /** The kinds of entry. */
     public enum Kind implements StoredCode {
         /** A buyer has paid. */
-        CHARGE(1),
+        @Code(1)
+        CHARGE,
         /** A buyer was refunded. */
-        REFUND(2);
-
-        private final int code;
-
-        Kind(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(2)
+        REFUND
     }
 
     public static SettlementItem of(

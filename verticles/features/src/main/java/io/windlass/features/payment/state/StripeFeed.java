@@ -59,26 +59,20 @@ public record StripeFeed(
     /** The ends of a request. */
     public enum Ending implements StoredCode {
         /** The page was read, and is the last of its round. */
-        LAST(1),
+        @Code(1)
+        LAST,
         /** The page was read, and another follows. */
-        MORE(2),
+        @Code(2)
+        MORE,
         /** The answer was too large to read. */
-        TOO_LARGE(3),
+        @Code(3)
+        TOO_LARGE,
         /** Stripe does not let this key read the list. */
-        REFUSED(4),
+        @Code(4)
+        REFUSED,
         /** The request is repeated. */
-        FAILED(5);
-
-        private final int code;
-
-        Ending(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(5)
+        FAILED
     }
 
     /**

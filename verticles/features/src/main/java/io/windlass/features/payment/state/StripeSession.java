@@ -35,22 +35,14 @@ public record StripeSession(
     /** The requests about a session. */
     public enum Step implements StoredCode {
         /** Creates the session. */
-        CREATE(1),
+        @Code(1)
+        CREATE,
         /** Reads the session. */
-        WATCH(2),
+        @Code(2)
+        WATCH,
         /** Expires the session. */
-        EXPIRE(3);
-
-        private final int code;
-
-        Step(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        EXPIRE
     }
 
     public static StripeSession of(Payment.Id id, Retry retry) {

@@ -18,22 +18,14 @@ public record TenantBooks(int tenant, Psp main, Cursor cursor, boolean hasOldSes
     /** The rows that are examined, in this order. */
     public enum Stage implements StoredCode {
         /** Payments, by time. */
-        PAYMENTS(1),
+        @Code(1)
+        PAYMENTS,
         /** Payouts, by sequence; then the sums of provider entries. */
-        PAYOUTS(2),
+        @Code(2)
+        PAYOUTS,
         /** All money is in its accounts. */
-        DONE(3);
-
-        private final int code;
-
-        Stage(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(3)
+        DONE
     }
 
     /** A place among the rows; {@code next} is the first time or sequence still to examine. */

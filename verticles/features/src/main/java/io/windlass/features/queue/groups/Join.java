@@ -11,6 +11,8 @@ import io.windlass.features.queue.state.Sharing;
 import io.windlass.features.queue.state.Topics;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
+import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,7 @@ public record Join(
         GroupMember.Times times,
         String sharing,
         List<GroupMember.Protocol> protocols)
-        implements FreeingCommand {
+        implements FreeingCommand, AddsRows {
     private static final int MEMBERS_MAX = 200;
     private static final int PROTOCOLS_MAX = 10;
     private static final int BYTES_MAX = 32_768;
@@ -46,11 +48,6 @@ public record Join(
     @Override
     public int bytes() {
         return BYTES_MAX;
-    }
-
-    @Override
-    public boolean isOpening() {
-        return true;
     }
 
     /** Without a reserve, members may join again, and an empty group may get one small member. */
@@ -105,11 +102,13 @@ public record Join(
                 && names(protocols).equals(names(twin.protocols()))
                 && Assignment.topics(made(found, 0, 0).metadata(protocol))
                         .equals(Assignment.topics(twin.metadata(protocol)));
-        if (isAlike) {
-            return Outcome.logged(new MemberReplaced(this, old));
-        }
+
         Leave leave = new Leave(group, List.of(old), /* isForSilence= */ false);
-        return new Outcome.Logged<>(List.of(new Left(leave, leave.members()), new Joined(this)));
+        List<Event<Topics>> rebalance = List.of(new Left(leave, leave.members()), new Joined(this));
+        // A log of format 2 has the rebalance in both cases.
+        return isAlike
+                ? new Outcome.Logged<>(List.of(new MemberReplaced(this, old)), rebalance)
+                : new Outcome.Logged<>(rebalance);
     }
 
     private static List<String> names(List<GroupMember.Protocol> protocols) {

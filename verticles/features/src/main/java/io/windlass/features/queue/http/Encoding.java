@@ -5,16 +5,6 @@ import io.windlass.kernel.record.StoredCode;
 /** The encoding of binary keys and values. */
 enum Encoding implements StoredCode {
     /** RFC 4648, section 4. */
-    BASE64(1);
-
-    private final int code;
-
-    Encoding(int code) {
-        this.code = code;
-    }
-
-    @Override
-    public int code() {
-        return code;
-    }
+    @Code(1)
+    BASE64
 }

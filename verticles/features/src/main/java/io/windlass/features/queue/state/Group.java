@@ -86,25 +86,22 @@ public record Group(
     /** The phases of a group. */
     public enum Phase implements StoredCode {
         /** It has no members. */
-        EMPTY(1, "Empty"),
+        @Code(1)
+        EMPTY("Empty"),
         /** Members join, or join again. */
-        JOINING(2, "PreparingRebalance"),
+        @Code(2)
+        JOINING("PreparingRebalance"),
         /** The leader assigns partitions. */
-        SYNCING(3, "CompletingRebalance"),
+        @Code(3)
+        SYNCING("CompletingRebalance"),
         /** Every member has its assignment. */
-        STABLE(4, "Stable");
+        @Code(4)
+        STABLE("Stable");
 
-        private final int code;
         private final String told;
 
-        Phase(int code, String told) {
-            this.code = code;
+        Phase(String told) {
             this.told = told;
-        }
-
-        @Override
-        public int code() {
-            return code;
         }
 
         /** Kafka's name for this phase. */

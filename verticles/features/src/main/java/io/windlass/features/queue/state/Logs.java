@@ -36,7 +36,7 @@ public record Logs(int tenant, int count, SpreadTopics spread) {
     }
 
     /** A success without members. */
-    public static final Answer DONE = Answer.done(out -> {});
+    public static final Answer DONE = Answer.done();
 
     /** The index of the home of a topic, or of the coordinator of a group. */
     public int of(String name) {

@@ -6,22 +6,14 @@ import java.util.stream.Stream;
 /** The unit that the members of a group share out. All members of a group have the same. */
 public enum Sharing implements StoredCode {
     /** Each partition has one member. */
-    PARTITIONS(1),
+    @Code(1)
+    PARTITIONS,
     /** Any member gets the next message. */
-    MESSAGES(2),
+    @Code(2)
+    MESSAGES,
     /** Any member gets the next message whose key has no earlier one that is unacknowledged. */
-    KEYS(3);
-
-    private final int code;
-
-    Sharing(int code) {
-        this.code = code;
-    }
-
-    @Override
-    public int code() {
-        return code;
-    }
+    @Code(3)
+    KEYS;
 
     /** The name of the protocol with which a member by HTTP joins. */
     String protocol() {

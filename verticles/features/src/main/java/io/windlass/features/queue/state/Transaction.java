@@ -58,24 +58,17 @@ public record Transaction(
     /** The phases of a transaction. */
     public enum Phase implements StoredCode {
         /** The session has begun none. */
-        EMPTY(1),
+        @Code(1)
+        EMPTY,
         /** It takes messages and offsets. */
-        ONGOING(2),
+        @Code(2)
+        ONGOING,
         /** It has been committed. */
-        COMMITTED(3),
+        @Code(3)
+        COMMITTED,
         /** It has been aborted. */
-        ABORTED(4);
-
-        private final int code;
-
-        Phase(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(4)
+        ABORTED
     }
 
     /** An id that no producer has had. */

@@ -8,6 +8,7 @@ import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Edit;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param logs the number of logs over which a new topic is spread
  */
 @Message(value = 0x0830, format = 3)
-public record ConfigureTopic(TopicChange change, int logs) implements QueueCommand, Edit<Topics> {
+public record ConfigureTopic(TopicChange change, int logs) implements QueueCommand, Edit<Topics>, AddsRows {
     /** The answer while other logs may still take messages for a deleted topic of that name. */
     static final Unavailable STILL_THERE = new Unavailable(
             Unavailable.Reason.REPLICA_BEHIND, "a topic of this name is being deleted: send the same request again");
@@ -26,11 +27,6 @@ public record ConfigureTopic(TopicChange change, int logs) implements QueueComma
     @Override
     public Optional<Document> edited(Topics state) {
         return ConfiguredTopic.find(state, change.id()).map(Document.class::cast);
-    }
-
-    @Override
-    public boolean isOpening() {
-        return true;
     }
 
     /** A change of a topic may shorten its retention. */

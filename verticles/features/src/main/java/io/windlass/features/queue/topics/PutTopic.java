@@ -9,6 +9,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.Property;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -37,16 +38,11 @@ public record PutTopic(
                 min = 1,
                 max = Topic.DELIVERIES_MAX)
         Optional<Integer> maxDeliveries)
-        implements QueueCommand {
+        implements QueueCommand, AddsRows {
     /** The answer while too many changes of spread topics wait for another log. */
     static final Unavailable LOG_BEHIND = new Unavailable(
             Unavailable.Reason.OVERLOADED,
             "a log of the queue has not taken the last changes of topics: try again later");
-
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
 
     /** A change of a topic adds no row, and may shorten its retention. */
     @Override

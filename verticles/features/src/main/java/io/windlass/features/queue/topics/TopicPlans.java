@@ -12,7 +12,6 @@ import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.feature.Errand;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.query.RowLookup;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.Moment;
@@ -46,8 +45,7 @@ public final class TopicPlans {
                 logs -> CONDITIONS.guard(new ConfigureTopic(change, spreads ? logs : 1), tags);
         Verb.Intent<Topics> intent =
                 intent(change.id(), command.apply(1), logs -> spread(change.id(), command.apply(logs)));
-        return count -> change.fault()
-.<Step<Topics, Answer>>map(Plan::done).orElseGet(() -> Plan.submit(intent));
+        return count -> change.fault().<Step<Topics, Answer>>map(Plan::done).orElseGet(() -> Plan.submit(intent));
     }
 
     /** Tells whether a change would be refused. */

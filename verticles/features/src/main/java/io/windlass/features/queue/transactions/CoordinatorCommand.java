@@ -9,6 +9,7 @@ import io.windlass.features.queue.state.Transaction;
 import io.windlass.features.queue.state.Transaction.Phase;
 import io.windlass.features.queue.state.Transaction.Session;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.List;
@@ -32,12 +33,7 @@ public sealed interface CoordinatorCommand extends QueueCommand {
      */
     @Message(value = 0x0841, format = 3)
     record InitTransactions(Transaction.Id id, int timeoutMillis, Session asker, long producer)
-            implements CoordinatorCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+            implements CoordinatorCommand, AddsRows {
         @Override
         public boolean isFreeing(Topics state, boolean hasReserve) {
             return state.transactions.ids.contains(id);

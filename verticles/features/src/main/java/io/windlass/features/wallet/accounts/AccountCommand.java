@@ -16,6 +16,7 @@ import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -166,12 +167,7 @@ public sealed interface AccountCommand extends WalletCommand {
      * @param metadata the complete new metadata
      */
     @Message(value = 0x0115, format = 2)
-    record SetMetadata(Target target, Metadata metadata) implements AccountCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record SetMetadata(Target target, Metadata metadata) implements AccountCommand, AddsRows {
         @Override
         public int bytes() {
             return Metadata.COMMAND_BYTES;

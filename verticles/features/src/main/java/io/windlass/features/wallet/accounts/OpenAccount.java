@@ -13,6 +13,7 @@ import io.windlass.features.wallet.ledger.WalletRejection;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Differences;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -35,13 +36,8 @@ import java.util.Optional;
 @Message(value = 0x0101, format = 1)
 public record OpenAccount(
         int tenant, String accountId, int currency, AccountKind kind, long overdraftLimit, Metadata metadata)
-        implements WalletCommand {
+        implements WalletCommand, AddsRows {
     private static final int BODY_CAPACITY = 64;
-
-    @Override
-    public boolean isOpening() {
-        return true;
-    }
 
     @Override
     public int bytes() {

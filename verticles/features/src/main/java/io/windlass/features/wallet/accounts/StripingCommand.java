@@ -15,6 +15,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.channel.Arrival;
 import io.windlass.kernel.channel.ChannelCommand;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.AddsRows;
 import io.windlass.kernel.rule.Event;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -74,12 +75,7 @@ public sealed interface StripingCommand extends WalletCommand {
      * @param partitions how many partitions the group has
      */
     @Message(value = 0x0130, format = 2)
-    record OpenStriped(OpenAccount opening, int first, int partitions) implements StripingCommand {
-        @Override
-        public boolean isOpening() {
-            return true;
-        }
-
+    record OpenStriped(OpenAccount opening, int first, int partitions) implements StripingCommand, AddsRows {
         @Override
         public int bytes() {
             return opening.bytes();

@@ -24,7 +24,7 @@ public sealed interface StripingEvent extends WalletEvent {
     /** Clients get their answer from all stripes, see {@code StripedChange}. */
     @Override
     default Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     /** The account that the next event opens is a home stripe. */

@@ -14,7 +14,6 @@ import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.rule.Command;
 import java.util.List;
 import java.util.Optional;

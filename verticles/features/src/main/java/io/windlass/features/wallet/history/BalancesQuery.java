@@ -56,7 +56,7 @@ public record BalancesQuery(int tenant, List<String> accountIds, Optional<PastCu
                 return keep(own, now, balances, transit);
             }
             if (here.isEmpty() && !cut.get().covers(now.partition())) {
-                return new Finding.Found<>(Answer.done(out -> {}));
+                return new Finding.Found<>(Answer.done());
             }
             return cut.get()
                     .refusal(now)

@@ -34,7 +34,7 @@ public record BranchPaid(PayBranch cause, Share rest, Posting to) implements Wal
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.windlass.features.wallet.ledger.WalletCommand;
 import io.windlass.features.wallet.ledger.Wallets;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
+import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
 import java.util.Optional;
@@ -15,17 +16,12 @@ import java.util.Optional;
  * @param hold the hold
  */
 @Message(value = 0x0113, format = 2)
-public record ExpireHold(Hold.Id hold) implements WalletCommand {
-    @Override
-    public boolean isFreeing() {
-        return true;
-    }
-
+public record ExpireHold(Hold.Id hold) implements WalletCommand, FreesSpace {
     @Override
     public Outcome<Wallets> decide(Wallets state, Moment moment) {
         Optional<Hold> found = Holds.of(state).find(hold).filter(one -> one.isOver(moment));
         return found.isPresent()
                 ? Outcome.logged(new HoldEvent.HoldExpired(this, Release.of(state, found.get())))
-                : Outcome.answered(Answer.done(out -> {}));
+                : Outcome.answered(Answer.done());
     }
 }

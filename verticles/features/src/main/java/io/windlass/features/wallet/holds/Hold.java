@@ -82,28 +82,23 @@ public record Hold(Id id, Terms terms, long expiresAtNanos, long captured, long 
     /** The state of a hold. */
     public enum Status implements StoredCode {
         /** An amount remains to be captured. */
-        HELD(1),
+        @Code(1)
+        HELD,
         /** Fully captured, or ended by a final capture. */
-        CAPTURED(2),
+        @Code(2)
+        CAPTURED,
         /** The client released the remainder. */
-        VOIDED(3),
+        @Code(3)
+        VOIDED,
         /** The hold expired. */
-        EXPIRED(4),
+        @Code(4)
+        EXPIRED,
         /** The hold was refused. */
-        REJECTED(5),
+        @Code(5)
+        REJECTED,
         /** The receiver's partition has not answered. */
-        PENDING(6);
-
-        private final int code;
-
-        Status(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(6)
+        PENDING
     }
 
     /**

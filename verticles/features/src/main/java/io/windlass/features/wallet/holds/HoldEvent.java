@@ -250,11 +250,6 @@ public sealed interface HoldEvent extends WalletEvent, RecordEvent<Wallets>, Pos
         }
 
         @Override
-        public Answer answer(Wallets state, Moment moment) {
-            return Answer.done(out -> {});
-        }
-
-        @Override
         public Document document(Wallets state, Moment moment) {
             return HoldDocument.of(release.hold(), Hold.Status.EXPIRED, state, moment);
         }

@@ -62,7 +62,7 @@ public record PartEnded(EndPart cause, LegsApplied applied) implements WalletEve
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

@@ -23,6 +23,6 @@ public record PartHeard(HearPart cause) implements WalletEvent, RecordEvent<Wall
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 }

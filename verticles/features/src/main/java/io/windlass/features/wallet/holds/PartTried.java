@@ -42,7 +42,7 @@ public record PartTried(TryPart cause, Optional<FailedLeg> failure, LegsReserved
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

@@ -47,7 +47,7 @@ public record ClaimIds(List<IdClaim> claims) implements WalletCommand {
         if (rival(state) != 0) {
             return WalletCommand.refused(WalletRejection.IDEMPOTENCY_MISMATCH);
         }
-        return missing(state).map(Outcome::logged).orElseGet(() -> Outcome.answered(Answer.done(out -> {})));
+        return missing(state).map(Outcome::logged).orElseGet(() -> Outcome.answered(Answer.done()));
     }
 
     /**

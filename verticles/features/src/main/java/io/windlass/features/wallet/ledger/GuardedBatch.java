@@ -55,7 +55,7 @@ public final class GuardedBatch {
                     onRefused.accept(Answer.rejected(WalletRejection.IDEMPOTENCY_MISMATCH), items.get(i));
                 }
             }
-            return Plan.done(Answer.done(out -> {}));
+            return Plan.done(Answer.done());
         });
     }
 }

@@ -8,7 +8,6 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Plan.Step;
 import io.windlass.kernel.endpoint.Route;
-import io.windlass.kernel.format.FormatFeature;
 import io.windlass.kernel.table.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +35,7 @@ import java.util.stream.IntStream;
  */
 public final class IdGuard {
     private static final int CLAIMS_MAX = 1_024;
-    static final Answer DONE = Answer.done(out -> {});
+    static final Answer DONE = Answer.done();
 
     private final List<Watched> uses;
     private final int partitions;

@@ -1,7 +1,6 @@
 package io.windlass.features.wallet.ledger;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Event;
@@ -24,10 +23,5 @@ public record IdsClaimed(ClaimIds cause) implements WalletEvent, RecordEvent<Wal
     @Override
     public void evolve(Wallets state, Moment moment) {
         cause.claims().forEach(claim -> state.decide(claim.row(moment)));
-    }
-
-    @Override
-    public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
     }
 }

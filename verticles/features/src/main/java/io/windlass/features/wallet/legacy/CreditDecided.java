@@ -61,7 +61,7 @@ public record CreditDecided(CreditTransfer cause, Optional<WalletRejection> reje
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

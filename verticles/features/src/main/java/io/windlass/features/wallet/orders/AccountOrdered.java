@@ -18,7 +18,7 @@ public record AccountOrdered(OrderAccount cause) implements WalletEvent {
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

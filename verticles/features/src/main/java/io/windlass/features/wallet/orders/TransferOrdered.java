@@ -51,7 +51,7 @@ public record TransferOrdered(OrderTransfer cause, boolean isOpen, int refusal, 
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

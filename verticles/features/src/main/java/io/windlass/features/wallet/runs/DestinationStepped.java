@@ -108,7 +108,7 @@ public record DestinationStepped(
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     /** The source's last step counts the transfer. */

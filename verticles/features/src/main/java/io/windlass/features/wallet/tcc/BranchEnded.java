@@ -62,7 +62,7 @@ public record BranchEnded(EndBranch cause, List<Share> shares, List<Posting> pos
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

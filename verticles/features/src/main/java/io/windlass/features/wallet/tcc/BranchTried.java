@@ -40,7 +40,7 @@ public record BranchTried(TryBranch cause, Optional<FailedLeg> failure, List<Pos
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

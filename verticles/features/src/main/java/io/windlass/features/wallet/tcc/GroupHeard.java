@@ -47,7 +47,7 @@ public record GroupHeard(HearBranch cause, boolean isDecision, List<Share> share
     /** Returns an empty acknowledgement to the sending partition. */
     @Override
     public Answer answer(Wallets state, Moment moment) {
-        return Answer.done(out -> {});
+        return Answer.done();
     }
 
     @Override

@@ -39,24 +39,17 @@ public interface TopicCatalog<S> {
     /** The ways to change a setting. */
     enum Operation implements StoredCode {
         /** Gives it a value. */
-        SET(1),
+        @Code(1)
+        SET,
         /** Gives it its default value. */
-        DELETE(2),
+        @Code(2)
+        DELETE,
         /** Adds items to a list. */
-        APPEND(3),
+        @Code(3)
+        APPEND,
         /** Removes items from a list. */
-        SUBTRACT(4);
-
-        private final int code;
-
-        Operation(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(4)
+        SUBTRACT
     }
 
     /** A change of one setting. */
@@ -71,24 +64,17 @@ public interface TopicCatalog<S> {
     /** The ways to change a topic. */
     enum Mode implements StoredCode {
         /** The topic must be new. */
-        CREATE(1),
+        @Code(1)
+        CREATE,
         /** The topic is created if it is missing. */
-        PUT(2),
+        @Code(2)
+        PUT,
         /** The topic must exist. */
-        ALTER(3),
+        @Code(3)
+        ALTER,
         /** The topic must exist, and the settings without an edit get their defaults. */
-        REPLACE(4);
-
-        private final int code;
-
-        Mode(int code) {
-            this.code = code;
-        }
-
-        @Override
-        public int code() {
-            return code;
-        }
+        @Code(4)
+        REPLACE
     }
 
     /** The creation or change of a topic; it keeps its partitions if none are given. */
