@@ -21,7 +21,7 @@ final class KnownGaps {
             Map.entry(
                     "It creates an item of another collection",
                     "reservations/draft *, payments/{payment_id}/refunds *," + " reconciliations/run *"),
-            Map.entry("Resets make them; the list has a limit, but no cursor", "leaderboards/{id}/seasons *"),
+            Map.entry("Resets make them", "leaderboards/{id}/seasons *"),
             Map.entry("A report is immutable", "reconciliations change end"),
             Map.entry("The list was released as a bare array", "reconciliations/{reconciliation_id}/mismatches *"),
             Map.entry(

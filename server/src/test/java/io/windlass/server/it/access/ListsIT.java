@@ -70,6 +70,8 @@ class ListsIT {
             addDefinitions(id);
             addOthers(id);
         }
+        send("POST /v1/leaderboards/w1/seasons/1/end", "{}");
+        send("POST /v1/leaderboards/w1/seasons/2/end", "{}");
     }
 
     @AfterAll
@@ -239,7 +241,8 @@ class ListsIT {
                 .limit(1)
                 .flatMap(JsonNode::valueStream)
                 .map(item -> item.propertyStream()
-                        .filter(member -> member.getKey().matches(".*id|name|user|topic|group|path|position|date|time"))
+                        .filter(member ->
+                                member.getKey().matches(".*id|name|user|topic|group|path|position|date|time|season"))
                         .toList()
                         .toString())
                 .toList();

@@ -67,6 +67,8 @@ class LeaderboardBackendIT {
                 readAtOnce(client, 200);
                 if (life == 2) {
                     replaceByRaces(client);
+                    walkWhileMembersLeave(client, "asc");
+                    walkWhileMembersLeave(client, "desc");
                 }
                 redis.destroyForcibly().waitFor();
             }
@@ -97,6 +99,30 @@ class LeaderboardBackendIT {
         // The questions ask for the neighbours of u8, who therefore ties with nobody.
         report(client, "{\"user\":\"u8\",\"score\":3}");
         Await.untilAsserted(() -> compare(client));
+    }
+
+    /** Each page follows the member in its cursor, also among ties and after that member has left. */
+    private static void walkWhileMembersLeave(Client client, String order) {
+        open(client, order, "\"backend\":\"redis\",\"order\":\"" + order + "\"");
+        List<String> users = List.of("a", "ab", "B", "a-name-of-several-words", "c", "D", "e", "f", "g");
+        List<Long> scores = List.of(5L, Long.MAX_VALUE, Long.MIN_VALUE);
+        for (int i = 0; i < users.size(); i++) {
+            String score = "{\"user\":\"%s\",\"score\":%d}".formatted(users.get(i), scores.get(i / 4));
+            client.post(path(order) + "/scores", score).expect(200);
+        }
+        List<String> whole = Await.until(
+                () -> client.get(path(order)).json().findValuesAsText("user"), all -> all.size() == users.size());
+        String cursor = "";
+        for (String user : whole) {
+            Got page = client.get(path(order) + "?limit=1" + cursor).has("/entries/0/user", user);
+            cursor = "&cursor=" + page.json().get("next_cursor").asText();
+            if (whole.indexOf(user) % 2 == 0) {
+                client.delete(path(order) + "/users/" + user).expect(200);
+                Await.untilAsserted(
+                        () -> client.get(path(order) + "/users/" + user).expect(404));
+            }
+        }
+        assertEquals("&cursor=null", cursor);
     }
 
     private static void open(Client client, String id, String rule) {

@@ -45,9 +45,18 @@ final class FriendsEndpoints {
             findUser(),
             befriend(),
             unfriend(),
-            listFriends(),
-            deleteUser(),
-            findFriend());
+            RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
+                    .asks(ListFriends.class, ListFriends.Page.class),
+            Preconditions.withIfMatch(RecordEndpoint.delete(
+                            411, USER, Endpoint.Scope.WRITE, "Deletes a user's profile, friendships and locations")
+                    .runs(
+                            UserId.class,
+                            RecordEndpoint.result(UserDeletion.Deleted.class),
+                            Answer.Success.DONE,
+                            (user, request) ->
+                                    Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH))))),
+            RecordEndpoint.get(412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
+                    .asks(FindFriend.class, FriendDocument.class));
 
     private FriendsEndpoints() {}
 
@@ -69,10 +78,7 @@ final class FriendsEndpoints {
     record FindUser(UserId id) implements Question<Friends> {
         @Override
         public Finding<Friends> ask(Friends committed, Moment now) {
-            return new Finding.Found<>(committed
-                    .user(id)
-                    .map(Answer::done)
-                    .orElseGet(() -> Answer.rejected(FriendsRejection.USER_NOT_FOUND)));
+            return Finding.found(committed.user(id), FriendsRejection.USER_NOT_FOUND);
         }
     }
 
@@ -82,11 +88,12 @@ final class FriendsEndpoints {
             @Property(value = "The friend.", example = "u2") String friendId) implements Question<Friends> {
         @Override
         public Finding<Friends> ask(Friends committed, Moment now) {
-            return new Finding.Found<>(committed
-                    .graph()
-                    .find(user.key(), new UserId(user.tenant(), friendId).key())
-                    .map(shown -> Answer.done(ListFriends.document(user, shown, friendId)))
-                    .orElseGet(() -> Answer.rejected(FriendsRejection.NOT_FRIENDS)));
+            return Finding.found(
+                    committed
+                            .graph()
+                            .find(user.key(), new UserId(user.tenant(), friendId).key())
+                            .map(shown -> ListFriends.document(user, shown, friendId)),
+                    FriendsRejection.NOT_FRIENDS);
         }
     }
 
@@ -183,26 +190,6 @@ final class FriendsEndpoints {
 
     private static Verb.Intent<Friends> unfriend(Pair pair, String by) {
         return new Verb.Intent<>(pair.toFirst(), new Unfriend(pair, by.equals(pair.first())));
-    }
-
-    private static Endpoint<Friends> listFriends() {
-        return RecordEndpoint.get(410, USER + "/friends", Endpoint.Scope.READ, "Lists a user's friendships")
-                .asks(ListFriends.class, ListFriends.Page.class);
-    }
-
-    private static Endpoint<Friends> deleteUser() {
-        return Preconditions.withIfMatch(RecordEndpoint.delete(
-                        411, USER, Endpoint.Scope.WRITE, "Deletes a user's profile, friendships and locations")
-                .runs(
-                        UserId.class,
-                        RecordEndpoint.result(UserDeletion.Deleted.class),
-                        Answer.Success.DONE,
-                        (user, request) -> Read.good(new UserDeletion(user, request.find(Preconditions.IF_MATCH)))));
-    }
-
-    private static Endpoint<Friends> findFriend() {
-        return RecordEndpoint.get(412, FRIEND, Endpoint.Scope.READ, "Reads a user's side of a friendship")
-                .asks(FindFriend.class, FriendDocument.class);
     }
 
     private static Read<Pair> pair(int tenant, String user, String friend) {

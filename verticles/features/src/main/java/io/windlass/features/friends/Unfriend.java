@@ -3,7 +3,6 @@ package io.windlass.features.friends;
 import io.windlass.features.friends.state.Friends;
 import io.windlass.features.friends.state.Friendship;
 import io.windlass.features.friends.state.Pair;
-import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
@@ -23,6 +22,6 @@ record Unfriend(Pair pair, boolean isByFirst) implements FriendsCommand, FreesSp
                 state.friendship(pair).filter(one -> one.state().isFriendship());
         return friendship.isPresent()
                 ? Outcome.logged(new Unfriended(this))
-                : Outcome.answered(Answer.rejected(FriendsRejection.NOT_FRIENDS));
+                : Outcome.refused(FriendsRejection.NOT_FRIENDS);
     }
 }

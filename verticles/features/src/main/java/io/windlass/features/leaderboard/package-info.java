@@ -13,12 +13,18 @@
  * the tie rule. A <em>spread</em> leaderboard distributes its members over all partitions.
  *
  * <pre>
- *   api      HTTP endpoints, packed scores, live updates
- *   spread   reads over all partitions
- *   resp     the Redis commands
- *   keyrules commands and events of hashes and expiries
- *   core     rows, commands, events, ranks and seasons
- *   keyspace rows of hashes and expiries
+ *   api        HTTP endpoints, packed scores, live updates
+ *   spread     reads over all partitions
+ *   resp       the Redis commands
+ *   keyrules   commands and events of hashes and expiries
+ *   revocation the history of a score, and its rollback
+ *   core       the state of a partition, with its commands and events
+ *   ranking    the order of a season's members
+ *   profile    names and metadata
+ *   score      rows of scores
+ *   season     rows and schedules of seasons
+ *   board      rows and rules of leaderboards
+ *   keyspace   rows of hashes and expiries
  * </pre>
  */
 package io.windlass.features.leaderboard;

@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.RankedBy;
+import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
-import io.windlass.features.leaderboard.core.Operator;
-import io.windlass.features.leaderboard.core.RankedBy;
-import io.windlass.features.leaderboard.core.Tie;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.CallResult;
@@ -151,7 +152,7 @@ class LifecycleTest {
         open("order", "asc");
         IntStream.range(0, 5).forEach(i -> report("u" + i, i));
 
-        Id128 name = Leaderboards.name(0, "race");
+        Id128 name = BoardKeys.name(0, "race");
         LiveRun<Leaderboards> home =
                 group.partitions().get(Route.of(0, "race").partition(3).orElseThrow());
         Leaderboards state = feature.state(home.tables().committed());
@@ -159,7 +160,7 @@ class LifecycleTest {
         assertEquals(
                 List.of("u3", "u2"),
                 members.read(1, 2).stream().map(LeaderboardView.Entry::user).toList());
-        assertEquals(OptionalInt.of(1), members.place(Leaderboards.member(name, "u3")));
+        assertEquals(OptionalInt.of(1), members.place(BoardKeys.member(name, "u3")));
         assertEquals(List.of(1, 2), List.of(members.above(3), members.from(3)));
     }
 

@@ -46,6 +46,15 @@ class SeasonTest {
     }
 
     @Test
+    void aNewSeasonDoesNotShiftThePagesOfSeasons() {
+        has(boards.call(BOARD + "/seasons", "id", "chess", "limit", "1"), "\"next_cursor\":\"1\"");
+        boards.pass(Duration.ofDays(1));
+        String rest = boards.call(BOARD + "/seasons", "id", "chess", "limit", "1", "cursor", "1");
+        has(rest, "[{\"season\":1,\"total\":2,");
+        has(rest, "\"next_cursor\":null");
+    }
+
+    @Test
     void anEventCountsOnceInAllSeasons() {
         has(boards.call(SCORES, "id", "chess", "user", "u1", "delta", 5L, "event_id", "e1"), "\"score\":5,");
         has(boards.call(USER, "id", "chess", "user", "u1"), "\"score\":1,");

@@ -20,11 +20,25 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
     /**
      * Returns the first member's index, the number of higher scores, then members and scores. The
      * arguments are either a start index and the count minus one, or the counts before and after a
-     * member followed by that member.
+     * member followed by that member, or the direction (1 or -1), the count minus one, and the member
+     * and score to continue after. Names are compared by bytes, since Lua's order depends on the locale.
      */
     private static final String STRETCH = """
             local from, last = tonumber(ARGV[1]), ARGV[1] + ARGV[2]
-            if ARGV[3] then
+            if ARGV[4] then
+              local low, high = 0, redis.call('ZCARD', KEYS[1])
+              while low < high do
+                local middle = math.floor((low + high) / 2)
+                local member = redis.call('ZREVRANGE', KEYS[1], middle, middle, 'WITHSCORES')
+                local order = member[2] - ARGV[4]
+                for i = 1, #ARGV[3] + 1 do
+                  if order ~= 0 then break end
+                  order = (member[1]:byte(i) or -1) - (ARGV[3]:byte(i) or -1)
+                end
+                if order * ARGV[1] > 0 then high = middle else low = middle + 1 end
+              end
+              from, last = low, low + ARGV[2]
+            elseif ARGV[3] then
               local place = redis.call('ZREVRANK', KEYS[1], ARGV[3])
               if not place then return {0, 0} end
               from, last = math.max(0, place - ARGV[1]), place + ARGV[2]
@@ -54,6 +68,17 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
             return;
         }
         send(stretch(tenant, set, isAscending).arg(place).arg(count - 1), RedisSets::stretch, onRead);
+    }
+
+    @Override
+    public void after(
+            int tenant, String set, boolean isAscending, Member last, int count, Consumer<Optional<Stretch>> onRead) {
+        Request request = stretch(tenant, set, isAscending)
+                .arg(isAscending ? 1 : -1)
+                .arg(count - 1)
+                .arg(last.name())
+                .arg(last.score());
+        send(request, RedisSets::stretch, onRead);
     }
 
     @Override
@@ -105,8 +130,13 @@ public record RedisSets(RedisClient client, int partitions) implements SortedSet
         return found;
     }
 
-    /** Redis may write a large score with an exponent. */
+    /** Redis may write a large score with an exponent, and round it beyond a {@code long}. */
     private static Member member(String name, Response score) {
-        return new Member(name, new BigDecimal(score.toString()).longValue());
+        return new Member(
+                name,
+                new BigDecimal(score.toString())
+                        .min(BigDecimal.valueOf(Long.MAX_VALUE))
+                        .max(BigDecimal.valueOf(Long.MIN_VALUE))
+                        .longValue());
     }
 }

@@ -1,23 +1,23 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.BoardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
-import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
-import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.PlayerCommand;
 import io.windlass.features.leaderboard.core.SpreadNames;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
+import io.windlass.features.leaderboard.revocation.RevokeScores;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Preconditions;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
-import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.MessageTypes;
@@ -44,73 +44,56 @@ public final class BoardEndpoints {
                     List.of(LeaderboardFields.PREFIX, LeaderboardFields.LIMIT, LeaderboardFields.AFTER),
                     Optional.empty(),
                     new Verb.Ask<>(LeaderboardResults.LEADERBOARDS, request -> Read.good(new BoardList(request)))),
-            new Endpoint<>(
+            LeaderboardEndpoints.route(
                     214,
                     Endpoint.Method.GET,
-                    LeaderboardEndpoints.PATH + SETTINGS,
+                    SETTINGS,
                     Endpoint.Scope.READ,
                     "Reads the settings of a leaderboard",
-                    List.of(LeaderboardFields.ID),
-                    Optional.empty(),
                     new Verb.Ask<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::settings)),
-            CONDITIONS.guard(operation(
+            CONDITIONS.guard(LeaderboardEndpoints.route(
                     215,
                     Endpoint.Method.PUT,
                     SETTINGS,
+                    Endpoint.Scope.OPERATE,
                     "Changes the settings of a leaderboard",
-                    List.of(
-                            LeaderboardFields.ID,
-                            LeaderboardFields.OPERATOR,
-                            LeaderboardFields.TIE,
-                            LeaderboardFields.RESET,
-                            LeaderboardFields.TIME_ZONE),
-                    new Verb.Submit<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::change))),
-            operation(
+                    new Verb.Submit<>(LeaderboardResults.LEADERBOARD, BoardEndpoints::change),
+                    LeaderboardFields.OPERATOR,
+                    LeaderboardFields.TIE,
+                    LeaderboardFields.RESET,
+                    LeaderboardFields.TIME_ZONE)),
+            LeaderboardEndpoints.route(
                     216,
                     Endpoint.Method.DELETE,
                     "",
+                    Endpoint.Scope.OPERATE,
                     "Deletes a leaderboard with all its seasons",
-                    List.of(LeaderboardFields.ID),
                     new Verb.Submit<>(LeaderboardResults.DELETED, BoardEndpoints::delete)),
-            operation(
+            LeaderboardEndpoints.route(
                     217,
                     Endpoint.Method.DELETE,
                     "/users/{user}",
+                    Endpoint.Scope.OPERATE,
                     "Removes a user from a season",
-                    List.of(LeaderboardFields.ID, LeaderboardFields.USER_PATH, LeaderboardFields.SEASON),
-                    new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove)),
-            operation(
+                    new Verb.Submit<>(LeaderboardResults.REMOVED, BoardEndpoints::remove),
+                    LeaderboardFields.USER_PATH,
+                    LeaderboardFields.SEASON),
+            LeaderboardEndpoints.route(
                     218,
                     Endpoint.Method.POST,
                     "/seasons/{season}/end",
+                    Endpoint.Scope.OPERATE,
                     "Ends a season now and begins the next",
-                    List.of(LeaderboardFields.ID, LeaderboardFields.SEASON_PATH),
-                    new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end)));
+                    new Verb.Submit<>(LeaderboardResults.ENDED, BoardEndpoints::end),
+                    LeaderboardFields.SEASON_PATH));
 
     private BoardEndpoints() {}
 
     /** The commands of leaderboards, and the one that gives them a precondition. */
     public static List<MessageType<Command<Leaderboards>>> commands() {
-        List<MessageType<Command<Leaderboards>>> own = MessageTypes.of(LeaderboardCommand.class, KeyCommand.class);
+        List<MessageType<Command<Leaderboards>>> own =
+                MessageTypes.of(LeaderboardCommand.class, RevokeScores.class, KeyCommand.class);
         return Stream.concat(own.stream(), Stream.of(CONDITIONS.command(own))).toList();
-    }
-
-    private static Endpoint<Leaderboards> operation(
-            int number,
-            Endpoint.Method method,
-            String path,
-            String summary,
-            List<Field<?>> fields,
-            Verb<Leaderboards> verb) {
-        return new Endpoint<>(
-                number,
-                method,
-                LeaderboardEndpoints.PATH + path,
-                Endpoint.Scope.OPERATE,
-                summary,
-                fields,
-                Optional.empty(),
-                verb);
     }
 
     /** Reads the partition that decides changes, so that the entity tags are the same. */
@@ -119,9 +102,10 @@ public final class BoardEndpoints {
         String id = request.get(LeaderboardFields.ID);
         return Read.good(new Verb.Inquiry<>(
                 SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
-                (state, now) -> new Finding.Found<>(state.find(Leaderboards.name(tenant, id))
-                        .<Answer>map(row -> Answer.done(LeaderboardDocuments.leaderboard(state, row)))
-                        .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)))));
+                (state, now) -> state.readSeason(
+                        BoardKeys.name(tenant, id),
+                        Optional.empty(),
+                        row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))))));
     }
 
     private static Read<Verb.Intent<Leaderboards>> change(Request request) {

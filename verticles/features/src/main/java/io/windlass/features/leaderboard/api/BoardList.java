@@ -1,7 +1,8 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Timestamps;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -81,7 +82,7 @@ final class BoardList implements Plan<Leaderboards> {
             List<Listed> listed = rows.stream()
                     .map(row -> new Listed(
                             LeaderboardDocuments.Header.of(state, row),
-                            LeaderboardDocuments.leaderboard(state, row),
+                            BoardAnswers.Settings.of(state, row),
                             row.endsAtNanos()))
                     .toList();
             return Lookup.done(found, new Part(listed, last < state.count()));

@@ -1,22 +1,24 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.board.RankedBy;
+import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.core.BoardCommand;
-import io.windlass.features.leaderboard.core.Leaderboard;
-import io.windlass.features.leaderboard.core.Leaderboard.Rules;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.OpenLeaderboard;
-import io.windlass.features.leaderboard.core.Operator;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.PlayerCommand;
-import io.windlass.features.leaderboard.core.Profile;
-import io.windlass.features.leaderboard.core.RankedBy;
 import io.windlass.features.leaderboard.core.ReportEvent;
 import io.windlass.features.leaderboard.core.ReportScore;
-import io.windlass.features.leaderboard.core.ScoreReport;
 import io.windlass.features.leaderboard.core.SpreadNames;
-import io.windlass.features.leaderboard.core.Tie;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.score.ScoreReport;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
@@ -94,6 +96,20 @@ public final class LeaderboardEndpoints {
 
     private LeaderboardEndpoints() {}
 
+    /** An endpoint below the path of one leaderboard, whose id is validated before {@code fields}. */
+    static Endpoint<Leaderboards> route(
+            int number,
+            Endpoint.Method method,
+            String path,
+            Endpoint.Scope scope,
+            String summary,
+            Verb<Leaderboards> verb,
+            Field<?>... fields) {
+        List<Field<?>> all = Stream.<Field<?>>concat(Stream.of(LeaderboardFields.ID), Stream.of(fields))
+                .toList();
+        return new Endpoint<>(number, method, PATH + path, scope, summary, all, Optional.empty(), verb);
+    }
+
     /** These endpoints and all others of leaderboards. */
     public static List<Endpoint<Leaderboards>> all() {
         return Stream.of(ALL, RankEndpoints.ALL, RevocationEndpoints.ALL, BoardEndpoints.ALL)
@@ -128,7 +144,7 @@ public final class LeaderboardEndpoints {
         BoardCommand.CreateLeaderboard creation = new BoardCommand.CreateLeaderboard(
                 command,
                 request.find(LeaderboardFields.ORDER).orElse(false),
-                request.find(LeaderboardFields.TIME_ZONE).orElse(LeaderboardFields.USUAL_ZONE));
+                request.find(LeaderboardFields.TIME_ZONE).orElse(Cron.UTC));
         Route home = Route.of(tenant, id);
         return Read.good(partitions -> Plan.<Leaderboards>ask(home, (state, now) -> mayOpen(state, creation))
                 .then(() -> Plan.submit(isSpread ? Route.shared(tenant) : home, creation.inOldestFormat())));
@@ -139,7 +155,7 @@ public final class LeaderboardEndpoints {
         if (command.rules().isOutside() && !state.sets().isThere()) {
             return new Finding.Found<>(Answer.rejected(LeaderboardRejection.BACKEND_MISSING));
         }
-        Optional<Leaderboard> taken = state.find(Leaderboards.name(command.tenant(), command.id()))
+        Optional<Leaderboard> taken = state.find(BoardKeys.name(command.tenant(), command.id()))
                 .filter(existing -> command.rules().isSpread())
                 .filter(existing -> !existing.rules().isSpread());
         return new Finding.Found<>(taken.map(

@@ -3,7 +3,8 @@ package io.windlass.features.leaderboard.api;
 import io.windlass.base.check.Invariant;
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -82,7 +83,7 @@ public final class LeaderboardPacked {
     private record FindHandle(int tenant, String id) implements Lookup<Leaderboards, Void> {
         @Override
         public Finding<Leaderboards> ask(Leaderboards state, Moment now, Consumer<Void> found) {
-            return new Finding.Found<>(state.find(Leaderboards.name(tenant, id))
+            return new Finding.Found<>(state.find(BoardKeys.name(tenant, id))
                     .map(row -> handle(tenant, id, row))
                     .orElse(Answer.rejected(LeaderboardRejection.LEADERBOARD_NOT_FOUND)));
         }

@@ -1,15 +1,19 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.revocation.ScoreHistory;
+import io.windlass.features.leaderboard.revocation.ScoresRevoked;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Result.Member;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.RecordEndpoint;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The bodies of answers, each declared once; {@code LeaderboardDocuments} writes them. */
+/** The schemas of answers. {@code LeaderboardDocuments} writes those with ranks by hand, for speed. */
 final class LeaderboardResults {
     private static final String ANY = "^.+$";
 
@@ -30,16 +34,7 @@ final class LeaderboardResults {
             .usually();
     private static final Result ENTRY = Result.of(RANK, USER, SCORE, SUBSCORE, NAME, METADATA);
 
-    static final Result LEADERBOARD = Result.of(
-            ID,
-            Member.of(LeaderboardFields.OPERATOR),
-            Member.of(LeaderboardFields.TIE),
-            Member.of("reset", Shapes.text("0 0 1 * *")).orNull(),
-            Member.of("opened_at", Shapes.time()),
-            Member.of(LeaderboardFields.ORDER),
-            Member.of("time_zone", Shapes.text("UTC")),
-            Member.of(LeaderboardFields.PARTITION),
-            Member.of(LeaderboardFields.BACKEND));
+    static final Result LEADERBOARD = RecordEndpoint.result(BoardAnswers.Settings.class);
 
     private static final Result LISTED = Result.of(Stream.concat(
                     LEADERBOARD.members().stream(),
@@ -57,8 +52,7 @@ final class LeaderboardResults {
 
     static final Result REMOVED = Result.of(USER);
 
-    static final Result ENDED =
-            Result.of(ID, SEASON, Member.of("began_at", Shapes.time()), Member.of("ended_at", Shapes.time()));
+    static final Result ENDED = RecordEndpoint.result(BoardAnswers.Ended.class);
 
     static final Result SCORED =
             Result.of(USER, SCORE, SUBSCORE, Member.of("position", Shapes.position()), RANK.usually());
@@ -70,42 +64,11 @@ final class LeaderboardResults {
             Member.of("position", Shapes.position()).usually(),
             RANK.usually());
 
-    static final Result HISTORY = Result.of(
-            Member.of(
-                    "entries",
-                    Shapes.list(Result.of(
-                            SCORE,
-                            SUBSCORE,
-                            Member.of("position", Shapes.position()),
-                            Member.of("reported_at", Shapes.time())))),
-            NEXT_CURSOR,
-            TRUNCATED);
+    static final Result HISTORY = trail(ScoreHistory.Report.class);
 
-    static final Result REVOCATIONS = Result.of(
-            Member.of(
-                    "entries",
-                    Shapes.list(Result.of(
-                            USER,
-                            SCORE.orNull(),
-                            SUBSCORE.orNull(),
-                            Member.of("lost_score", SCORE.shape()),
-                            SEASON,
-                            Member.of("from", Shapes.position()),
-                            Member.of(LeaderboardFields.REASON),
-                            Member.of("position", Shapes.position()),
-                            Member.of("revoked_at", Shapes.time())))),
-            NEXT_CURSOR,
-            TRUNCATED);
+    static final Result REVOCATIONS = trail(ScoresRevoked.Revocation.class);
 
-    static final Result SEASONS = Result.of(
-            ID,
-            Member.of(
-                    "seasons",
-                    Shapes.list(Result.of(
-                            SEASON,
-                            TOTAL,
-                            Member.of("began_at", Shapes.time()),
-                            Member.of("ended_at", Shapes.time()).orNull()))));
+    static final Result SEASONS = RecordEndpoint.result(BoardAnswers.Seasons.class);
     static final Result TOP = Result.of(ID, SEASON, TOTAL, Member.of("entries", Shapes.list(ENTRY)), NEXT_CURSOR);
 
     static final Result STANDING =
@@ -129,5 +92,9 @@ final class LeaderboardResults {
     /** The {@code op} field, which identifies the message type. */
     private static Member op(String kind) {
         return Member.of("op", Shapes.text("^" + kind + "$", kind));
+    }
+
+    private static Result trail(Class<? extends Record> entry) {
+        return Result.of(Member.of("entries", Shapes.list(RecordEndpoint.result(entry))), NEXT_CURSOR, TRUNCATED);
     }
 }

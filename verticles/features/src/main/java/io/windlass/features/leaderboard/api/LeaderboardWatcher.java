@@ -1,11 +1,11 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Standing;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.query.Watcher;
 import java.util.ArrayList;

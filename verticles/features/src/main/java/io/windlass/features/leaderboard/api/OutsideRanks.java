@@ -1,15 +1,14 @@
 package io.windlass.features.leaderboard.api;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Points;
-import io.windlass.features.leaderboard.core.Profile;
-import io.windlass.features.leaderboard.core.Season;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.score.Points;
 import io.windlass.features.leaderboard.spread.RankPages;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
@@ -17,6 +16,7 @@ import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.NumberKey;
 import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.spi.ranks.SortedSets;
 import io.windlass.kernel.spi.ranks.SortedSets.Member;
 import io.windlass.kernel.spi.ranks.SortedSets.Stretch;
@@ -29,99 +29,92 @@ import java.util.function.Function;
 /**
  * Answers rank queries from an external engine. Scores reach the engine shortly after they are
  * acknowledged, so its answers may lag by that delay.
+ *
+ * @param set the name of the season's sorted set in the engine
  */
-final class OutsideRanks {
+record OutsideRanks(Request request, SortedSets sets, String set, boolean isAscending, Header header) {
     private static final Answer SILENT = new Unavailable(
             Unavailable.Reason.REPLICA_BEHIND, "Redis is not responding or is still catching up: retry later");
 
-    private OutsideRanks() {}
+    static OutsideRanks of(Request request, Leaderboards state, Leaderboard leaderboard) {
+        String id = request.get(LeaderboardFields.ID);
 
-    /**
-     * The context of one query.
-     *
-     * @param set the name of the season's sorted set in the engine
-     */
-    record Asked(Request request, SortedSets sets, String set, boolean isAscending, Header header) {
-        static Asked of(Request request, Leaderboards state, Leaderboard leaderboard) {
-            String id = request.get(LeaderboardFields.ID);
-            Season season = state.season(leaderboard.season());
-            return new Asked(
-                    request,
-                    state.sets(),
-                    LeaderboardDocuments.set(id, season),
-                    leaderboard.isAscending(),
-                    Header.of(state, leaderboard));
-        }
-
-        private void around(String user, int each, Consumer<Optional<Stretch>> onRead) {
-            sets.around(request.tenant(), set, isAscending, user, each, onRead);
-        }
+        return new OutsideRanks(
+                request,
+                state.sets(),
+                LeaderboardDocuments.set(id, state.season(leaderboard.season())),
+                leaderboard.isAscending(),
+                Header.of(state, leaderboard));
     }
 
-    static Finding<Leaderboards> top(Asked asked) {
-        int limit = asked.request.number(LeaderboardFields.LIMIT, 100);
-        // The engine finds members by their places only, so a key has the season and a place.
-        NumberKey cursor = LeaderboardFields.cursor(asked.request);
-        long place = cursor.numbers().stream().skip(1).findFirst().orElse((long) cursor.offset());
-        int from = (int) Math.max(0, Math.min(place, asked.header.total()));
-        Header header = asked.header;
-        return later(
-                onRead -> asked.sets.read(asked.request.tenant(), asked.set, asked.isAscending, from, limit, onRead),
-                (Stretch read) -> {
-                    int next = from + read.members().size();
-                    Optional<String> key = RankPages.next(asked.request, header, next, () -> List.of((long) next));
-                    return Answer.done(LeaderboardDocuments.page(header, entries(read), key));
-                });
+    private void readAround(String user, int each, Consumer<Optional<Stretch>> onRead) {
+        sets.around(request.tenant(), set, isAscending, user, each, onRead);
     }
 
-    static Finding<Leaderboards> standing(Asked asked) {
-        String user = asked.request.get(LeaderboardFields.USER_PATH);
-        return ofUser(onRead -> asked.around(user, 0, onRead), entries -> {
+    Finding<Leaderboards> top() {
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
+        var cursor = LeaderboardFields.cursor(request);
+        Function<Stretch, Answer> page = read -> {
+            List<Entry> entries = entries(read).stream().limit(limit).toList();
+            Optional<String> next = Pages.next(
+                    read.members(),
+                    limit,
+                    last -> RankPages.cursor(request, header, read.place() + limit, () -> RankPages.sortKey(last)));
+            return Answer.done(LeaderboardDocuments.page(header, entries, next));
+        };
+        if (cursor.isOffset()) {
+            return later(
+                    onRead -> sets.read(request.tenant(), set, isAscending, cursor.offset(), limit + 1, onRead), page);
+        }
+        return RankPages.lastMember(cursor)
+                .map(last ->
+                        later(onRead -> sets.after(request.tenant(), set, isAscending, last, limit + 1, onRead), page))
+                .orElse(new Finding.Found<>(NumberKey.FOREIGN));
+    }
+
+    Finding<Leaderboards> standing() {
+        String user = request.get(LeaderboardFields.USER_PATH);
+        return ofUser(onRead -> readAround(user, 0, onRead), entries -> {
             Entry entry = entries.get(0);
-            return LeaderboardDocuments.standing(entry, entry.rank() - 1, asked.header.total());
+            return LeaderboardDocuments.standing(entry, entry.rank() - 1, header.total());
         });
     }
 
-    static Finding<Leaderboards> around(Asked asked) {
-        String user = asked.request.get(LeaderboardFields.USER_PATH);
-        int each = asked.request.number(LeaderboardFields.SIDE, 4);
-        return ofUser(
-                onRead -> asked.around(user, each, onRead),
-                entries -> out -> out.list("entries", LeaderboardDocuments.entries(entries)));
+    Finding<Leaderboards> around() {
+        String user = request.get(LeaderboardFields.USER_PATH);
+        int each = request.number(LeaderboardFields.SIDE, 4);
+        return ofUser(onRead -> readAround(user, each, onRead), LeaderboardDocuments::list);
     }
 
     /** A user without a score gets the top entries but no neighbours. */
-    static Finding<Leaderboards> view(Asked asked) {
-        Request request = asked.request;
+    Finding<Leaderboards> view() {
+
         int top = request.number(LeaderboardFields.TOP, 10);
         int each = request.number(LeaderboardFields.AROUND, 4);
         Optional<String> user = request.find(LeaderboardFields.USER_QUERY);
-        return new Finding.Later<>(onAnswer ->
-                asked.sets.read(request.tenant(), asked.set, asked.isAscending, 0, top, highest -> {
-                    Consumer<Optional<Stretch>> end = around -> onAnswer.accept(view(asked.header, highest, around));
-                    if (highest.isPresent() && user.isPresent()) {
-                        asked.around(user.get(), each, end);
-                    } else {
-                        end.accept(Optional.of(new Stretch(0, 0, List.of())));
-                    }
-                }));
+        return new Finding.Later<>(onAnswer -> sets.read(request.tenant(), set, isAscending, 0, top, highest -> {
+            Consumer<Optional<Stretch>> end = around -> onAnswer.accept(viewOf(highest, around));
+            if (highest.isPresent() && user.isPresent()) {
+                readAround(user.get(), each, end);
+            } else {
+                end.accept(Optional.of(new Stretch(0, 0, List.of())));
+            }
+        }));
     }
 
-    private static Answer view(Header header, Optional<Stretch> highest, Optional<Stretch> around) {
+    private Answer viewOf(Optional<Stretch> highest, Optional<Stretch> around) {
         return highest.isEmpty() || around.isEmpty()
                 ? SILENT
                 : Answer.done(LeaderboardDocuments.view(header, entries(highest.get()), entries(around.get())));
     }
 
-    static Finding<Leaderboards> among(Asked asked) {
-        List<String> users = asked.request.get(LeaderboardFields.USERS);
-        return later(
-                onRead -> asked.sets.find(asked.request.tenant(), asked.set, users, onRead), (List<Member> members) -> {
-                    List<Entry> entries =
-                            members.stream().map(one -> entry(0, one)).toList();
-                    List<Entry> ranked = Entry.fromTheTop(entries, asked.isAscending);
-                    return Answer.done(out -> out.list("entries", LeaderboardDocuments.entries(ranked)));
-                });
+    Finding<Leaderboards> among() {
+        List<String> users = request.get(LeaderboardFields.USERS);
+        return later(onRead -> sets.find(request.tenant(), set, users, onRead), (List<Member> members) -> {
+            List<Entry> entries = members.stream().map(one -> entry(0, one)).toList();
+            List<Entry> ranked = Entry.fromTheTop(entries, isAscending);
+            return Answer.done(LeaderboardDocuments.list(ranked));
+        });
     }
 
     private static Finding<Leaderboards> ofUser(

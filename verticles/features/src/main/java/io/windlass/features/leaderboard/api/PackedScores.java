@@ -4,15 +4,15 @@ import static io.windlass.base.wire.LittleEndian.u8;
 
 import io.windlass.base.layout.ResultLayout;
 import io.windlass.base.layout.ScoreLayout;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
-import io.windlass.features.leaderboard.core.Points;
 import io.windlass.features.leaderboard.core.ReportEvent;
 import io.windlass.features.leaderboard.core.ReportScore;
-import io.windlass.features.leaderboard.core.ScoreReport;
 import io.windlass.features.leaderboard.core.Scored;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Slots;
 import io.windlass.kernel.field.FieldType;

@@ -1,10 +1,10 @@
 package io.windlass.features.leaderboard.api;
 
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
-import io.windlass.features.leaderboard.core.ScoreHistory;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.revocation.ScoreHistory;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Plan;
 import io.windlass.kernel.endpoint.Request;
@@ -12,48 +12,41 @@ import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Read;
 import java.util.List;
-import java.util.Optional;
 
 /** The endpoints that list and revoke a cheater's scores, and list past revocations. */
 public final class RevocationEndpoints {
     public static final List<Endpoint<Leaderboards>> ALL = List.of(
-            new Endpoint<>(
+            LeaderboardEndpoints.route(
                     211,
                     Endpoint.Method.POST,
-                    LeaderboardEndpoints.PATH + "/users/{user}/revoke",
+                    "/users/{user}/revoke",
                     Endpoint.Scope.OPERATE,
                     "Revokes a user's scores from a log position onwards",
-                    List.of(
-                            LeaderboardFields.ID,
-                            LeaderboardFields.USER_PATH,
-                            LeaderboardFields.FROM,
-                            LeaderboardFields.REASON,
-                            LeaderboardFields.SEASON),
-                    Optional.empty(),
-                    new Verb.Run<>(LeaderboardResults.REVOKED, RevocationEndpoints::revoke)),
-            new Endpoint<>(
+                    new Verb.Run<>(LeaderboardResults.REVOKED, RevocationEndpoints::revoke),
+                    LeaderboardFields.USER_PATH,
+                    LeaderboardFields.FROM,
+                    LeaderboardFields.REASON,
+                    LeaderboardFields.SEASON),
+            LeaderboardEndpoints.route(
                     212,
                     Endpoint.Method.GET,
-                    LeaderboardEndpoints.PATH + "/revocations",
+                    "/revocations",
                     Endpoint.Scope.OPERATE,
                     "Lists revocations with their reasons, newest first",
-                    List.of(LeaderboardFields.ID, LeaderboardFields.LIMIT, LeaderboardFields.CURSOR),
-                    Optional.empty(),
-                    new Verb.Ask<>(LeaderboardResults.REVOCATIONS, RevocationEndpoints::list)),
-            new Endpoint<>(
+                    new Verb.Ask<>(LeaderboardResults.REVOCATIONS, request -> Read.good(new RevocationTrail(request))),
+                    LeaderboardFields.LIMIT,
+                    LeaderboardFields.CURSOR),
+            LeaderboardEndpoints.route(
                     219,
                     Endpoint.Method.GET,
-                    LeaderboardEndpoints.PATH + "/users/{user}/history",
+                    "/users/{user}/history",
                     Endpoint.Scope.OPERATE,
                     "Lists the reports that changed a user's score, newest first",
-                    List.of(
-                            LeaderboardFields.ID,
-                            LeaderboardFields.USER_PATH,
-                            LeaderboardFields.SEASON,
-                            LeaderboardFields.LIMIT,
-                            LeaderboardFields.CURSOR),
-                    Optional.empty(),
-                    new Verb.Ask<>(LeaderboardResults.HISTORY, RevocationEndpoints::history)));
+                    new Verb.Ask<>(LeaderboardResults.HISTORY, RevocationEndpoints::history),
+                    LeaderboardFields.USER_PATH,
+                    LeaderboardFields.SEASON,
+                    LeaderboardFields.LIMIT,
+                    LeaderboardFields.CURSOR));
 
     private RevocationEndpoints() {}
 
@@ -78,9 +71,5 @@ public final class RevocationEndpoints {
                 LeaderboardFields.usesOffsets(request),
                 request.number(LeaderboardFields.LIMIT, 100));
         return Read.good(new Verb.Inquiry<>(SpreadNames.routeOf(request, user), page));
-    }
-
-    private static Read<? extends Verb.Asking<Leaderboards>> list(Request request) {
-        return Read.good(new RevocationTrail(request));
     }
 }

@@ -1,12 +1,13 @@
 package io.windlass.features.leaderboard.api;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.ScoresRevoked;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.revocation.ScoresRevoked;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
@@ -37,7 +38,7 @@ record RevocationTrail(Request request) implements Plan<Leaderboards> {
 
     @Override
     public Step<Leaderboards, Answer> begin(int partitions) {
-        var name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
+        var name = BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
         int limit = request.number(LeaderboardFields.LIMIT, 100);
         NumberKey cursor = LeaderboardFields.cursor(request);
         int count = SpreadNames.has(request) ? partitions : 1;

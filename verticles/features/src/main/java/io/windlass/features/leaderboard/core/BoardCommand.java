@@ -1,5 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.season.Cron;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Unavailable;
@@ -43,7 +49,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
         if (outOfTurn.isPresent()) {
             return outOfTurn.get();
         }
-        Optional<Leaderboard> found = state.find(Leaderboards.name(tenant(), id()));
+        Optional<Leaderboard> found = state.find(BoardKeys.name(tenant(), id()));
         if (found.isEmpty()) {
             return missing();
         }
@@ -106,7 +112,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
             implements BoardCommand, Edit<Leaderboards> {
         @Override
         public Optional<Document> edited(Leaderboards state) {
-            return state.find(Leaderboards.name(tenant, id)).map(row -> LeaderboardDocuments.leaderboard(state, row));
+            return state.find(BoardKeys.name(tenant, id)).map(row -> BoardAnswers.Settings.of(state, row));
         }
 
         @Override
@@ -170,7 +176,7 @@ public sealed interface BoardCommand extends LeaderboardCommand {
 
         Answer answer(Leaderboards state, Leaderboard row) {
             Season ended = state.season(state.inSeason(row, season).orElse(row).season());
-            return Answer.done(LeaderboardDocuments.ended(id, ended));
+            return Answer.done(BoardAnswers.Ended.of(id, ended));
         }
     }
 }

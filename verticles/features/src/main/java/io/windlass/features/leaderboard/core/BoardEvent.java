@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.DescribedEvent;
 import io.windlass.kernel.record.Message;
@@ -47,7 +48,7 @@ sealed interface BoardEvent extends LeaderboardEvent, DescribedEvent<Leaderboard
 
         @Override
         public Answer answer(Leaderboards state, Moment moment) {
-            return Answer.done(LeaderboardDocuments.leaderboard(state, state.leaderboard(leaderboard)));
+            return Answer.done(BoardAnswers.Settings.of(state, state.leaderboard(leaderboard)));
         }
     }
 

@@ -2,6 +2,9 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
@@ -79,7 +82,7 @@ public record GuardedChange(MemberChange change, List<Expected> expected) implem
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         return expected.stream().allMatch(one -> one.equals(Expected.of(state, one.player())))
                 ? change.decide(state, moment)
-                : LeaderboardCommand.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
+                : Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
     }
 
     public static GuardedChange read(Source source) {

@@ -1,9 +1,8 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.kernel.answer.Answer;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.kernel.record.RecordCommand;
 import io.windlass.kernel.rule.Event;
-import io.windlass.kernel.rule.Outcome;
 
 /** The commands of leaderboards. Numbers 0x0201 to 0x027F, never reused. */
 public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
@@ -14,7 +13,6 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
                 GuardedChange,
                 CloseSeason,
                 PurgeMembers,
-                RevokeScores,
                 BoardCommand,
                 BoardCommand.CreateLeaderboard,
                 PlayerCommand,
@@ -23,10 +21,5 @@ public sealed interface LeaderboardCommand extends RecordCommand<Leaderboards>
     /** The event that deletes a leaderboard which is not spread. */
     static Event<Leaderboards> deletion(Leaderboard row, String id) {
         return new BoardEvent.LeaderboardDeleted(row.number(), new BoardCommand.DeleteLeaderboard(row.tenant(), id, 0));
-    }
-
-    /** A refusal. */
-    static Outcome<Leaderboards> refused(LeaderboardRejection rejection) {
-        return Outcome.answered(Answer.rejected(rejection));
     }
 }

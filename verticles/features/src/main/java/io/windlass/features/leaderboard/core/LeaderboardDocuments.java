@@ -1,7 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.base.wire.Timestamps;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.DocumentWriter;
 import io.windlass.kernel.record.Pages;
@@ -19,38 +23,6 @@ public final class LeaderboardDocuments {
 
     private LeaderboardDocuments() {}
 
-    /** The settings of a leaderboard. */
-    public static Document leaderboard(Leaderboards state, Leaderboard row) {
-        String id = state.idOf(row);
-        String reset = state.resetOf(row);
-        String zone = state.lifecycle().zoneOf(row);
-        return out -> {
-            out.text("id", id);
-            out.text("operator", row.rules().operator().word());
-            out.text("tie", row.rules().tie().word());
-            if (reset.isEmpty()) {
-                out.absent("reset");
-            } else {
-                out.text("reset", reset);
-            }
-            out.text("opened_at", Timestamps.format(row.openedAtNanos()));
-            out.text("order", row.isAscending() ? "asc" : "desc");
-            out.text("time_zone", zone);
-            out.text("partition", row.rules().isSpread() ? "hash" : "single");
-            out.text("backend", row.rules().isOutside() ? "redis" : "embedded");
-        };
-    }
-
-    /** A season that has ended. */
-    static Document ended(String id, Season season) {
-        return out -> {
-            out.text("id", id);
-            out.number("season", season.ordinal());
-            out.text("began_at", Timestamps.format(season.beganAtNanos()));
-            out.text("ended_at", Timestamps.format(season.endedAtNanos()));
-        };
-    }
-
     /** The notices that drop the seasons of a deleted leaderboard in external consumers. */
     public static List<Notice> deleted(Leaderboards state, Leaderboard row) {
         String id = state.idOf(row);
@@ -66,34 +38,14 @@ public final class LeaderboardDocuments {
         return notices;
     }
 
-    public static Document season(Season season, int total) {
-        return out -> {
-            out.number("season", season.ordinal());
-            out.number("total", total);
-            out.text("began_at", Timestamps.format(season.beganAtNanos()));
-            if (season.endedAtNanos() == 0) {
-                out.absent("ended_at");
-            } else {
-                out.text("ended_at", Timestamps.format(season.endedAtNanos()));
-            }
-        };
-    }
-
-    public static Document seasons(String id, List<Document> seasons) {
-        return out -> {
-            out.text("id", id);
-            out.list("seasons", seasons);
-        };
-    }
-
-    static void points(DocumentWriter out, String user, Points points) {
+    public static void points(DocumentWriter out, String user, Points points) {
         out.text("user", user);
         out.number("score", points.first());
         out.number("subscore", points.second());
     }
 
     /** Writes the score of a user, or nulls if there is none. */
-    static void held(DocumentWriter out, String user, Held held) {
+    public static void held(DocumentWriter out, String user, Held held) {
         if (held.isNothing()) {
             out.text("user", user);
             out.absent("score");
@@ -142,7 +94,7 @@ public final class LeaderboardDocuments {
     /**
      * Builds the notice for external consumers; empty {@code points} mean the score was removed.
      */
-    static Notice notice(Player player, Season season, Optional<Points> points) {
+    public static Notice notice(Player player, Season season, Optional<Points> points) {
         String leaderboard = player.leaderboard();
         return new Notice(
                 player.tenant(),
@@ -229,7 +181,11 @@ public final class LeaderboardDocuments {
         };
     }
 
-    public static List<Document> entries(List<Entry> entries) {
+    public static Document list(List<Entry> entries) {
+        return out -> out.list("entries", entries(entries));
+    }
+
+    static List<Document> entries(List<Entry> entries) {
         return entries.stream().map(LeaderboardDocuments::entry).toList();
     }
 

@@ -9,7 +9,6 @@ public sealed interface LeaderboardEvent extends Event<Leaderboards>
                 MembersRemoved,
                 MembersPurged,
                 SeasonClosed,
-                ScoresRevoked,
                 BoardEvent,
                 PlayerCommand.ProfileSet,
                 PlayerCommand.PlayerRemoved,

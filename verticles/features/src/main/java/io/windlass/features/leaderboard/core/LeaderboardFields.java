@@ -1,5 +1,9 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.answer.Malformed;
 import io.windlass.kernel.endpoint.Request;
@@ -26,7 +30,7 @@ public final class LeaderboardFields {
     public static final String INVALID_POSITION = "invalid-position";
     static final int LIMIT_MAX = 1_000;
 
-    private static final int RESET_CHARS_MAX = 1_000;
+    static final int RESET_CHARS_MAX = 1_000;
     private static final int NAME_CHARS_MAX = 64;
 
     /** The names and values of one score's metadata together, in UTF-8. */
@@ -49,9 +53,6 @@ public final class LeaderboardFields {
     public static final Field<String> TIME_ZONE = Field.optional(
             "time_zone", new Clearable<>(LeaderboardFields::zone, Cron.UTC, "string", 0), "Europe/Berlin");
 
-    /** The time zone of a leaderboard that names none. */
-    public static final String USUAL_ZONE = Cron.UTC;
-
     /** Whether the lowest score wins. */
     public static final Field<Boolean> ORDER = Field.optional(
             "order", FieldTypes.choice(List.of(false, true), isAscending -> isAscending ? "asc" : "desc"), "desc");
@@ -67,6 +68,9 @@ public final class LeaderboardFields {
 
     /** The cursor of the list of leaderboards: the last id of the page before. */
     public static final Field<String> AFTER = Field.optionalQuery("cursor", ID_TYPE, "a");
+
+    /** The cursor of the list of seasons: the first season of the page. */
+    public static final Field<Long> SEASON_CURSOR = Field.optionalQuery("cursor", FieldTypes.digits(1, 1 << 24), "1");
 
     public static final Field<Long> SEASON_PATH = Field.path("season", FieldTypes.digits(1, 1 << 24), "1");
 

@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
@@ -19,7 +20,7 @@ record LeaderboardOpened(OpenLeaderboard cause) implements LeaderboardEvent, Rec
 
     @Override
     public Answer answer(Leaderboards state, Moment moment) {
-        return Answer.created(LeaderboardDocuments.leaderboard(
-                state, state.find(Leaderboards.name(cause.tenant(), cause.id())).orElseThrow()));
+        return Answer.created(BoardAnswers.Settings.of(
+                state, state.find(BoardKeys.name(cause.tenant(), cause.id())).orElseThrow()));
     }
 }

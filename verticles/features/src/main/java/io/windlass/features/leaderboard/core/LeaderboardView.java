@@ -2,6 +2,15 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.collect.RankTree;
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.ranking.RankCount;
+import io.windlass.features.leaderboard.ranking.Ranking;
+import io.windlass.features.leaderboard.ranking.RecentGains;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.table.Key;
@@ -172,7 +181,7 @@ public final class LeaderboardView implements RowFollower {
     }
 
     /** Adds the member's current rank to {@code answer} if this partition can compute it alone. */
-    Answer ranked(Answer answer, long leaderboard, Id128 member) {
+    public Answer ranked(Answer answer, long leaderboard, Id128 member) {
         OptionalLong rank = rank(leaderboard, member);
         if (!(answer instanceof Answer.Accepted accepted)
                 || rank.isEmpty()

@@ -1,11 +1,23 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.base.wire.Sink;
-import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.score.ScoreChange;
+import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.ClosedSeasons;
+import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -21,15 +33,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** The leaderboards of one partition. */
 public final class Leaderboards {
     static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
     private static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
-
-    /** Caches the last name hash, since consecutive scores are often for the same leaderboard. */
-    private static volatile Name newest = new Name(0, "", Hashes.ofTenantText(0, ""));
 
     public static final List<RowType<?>> TABLES = Keyspace.tablesAfter(
             Leaderboard.ROWS,
@@ -69,8 +79,6 @@ public final class Leaderboards {
     private final Winners winners;
     private final Keyspace keys;
 
-    private record Name(int tenant, String leaderboard, Id128 hash) {}
-
     /**
      * Creates the state over the tables of {@code source}.
      *
@@ -96,22 +104,6 @@ public final class Leaderboards {
         leaderboards.follow(ends);
         leaderboards.follow(byName);
         closedSeasons.follow(closed);
-    }
-
-    /** The key of a leaderboard. */
-    public static Id128 name(int tenant, String leaderboard) {
-        Name known = newest;
-        if (known.tenant != tenant || !known.leaderboard.equals(leaderboard)) {
-            known = new Name(tenant, leaderboard, Hashes.ofTenantText(tenant, leaderboard));
-            newest = known;
-        }
-        return known.hash;
-    }
-
-    /** The key of a user on a leaderboard. */
-    public static Id128 member(Id128 leaderboard, String user) {
-        byte[] scope = new Sink(2 * Long.BYTES).u128(leaderboard).array();
-        return Hashes.sha256Of128(scope, user.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The external ranking engine. */
@@ -230,6 +222,17 @@ public final class Leaderboards {
         return ordinal.map(named -> inSeason(now, named)).orElse(Optional.of(now));
     }
 
+    /** Runs a query on a season, by default the current one; refuses if it or the leaderboard is missing. */
+    public Finding<Leaderboards> readSeason(
+            Id128 name, Optional<Long> ordinal, Function<Leaderboard, Finding<Leaderboards>> query) {
+        Optional<Leaderboard> current = find(name);
+        LeaderboardRejection missing =
+                current.isEmpty() ? LeaderboardRejection.LEADERBOARD_NOT_FOUND : LeaderboardRejection.SEASON_NOT_FOUND;
+        return current.flatMap(row -> inSeason(row, ordinal))
+                .map(query)
+                .orElseGet(() -> new Finding.Found<>(Answer.rejected(missing)));
+    }
+
     /** Returns up to {@code limit} seasons, newest first. */
     public List<Season> seasons(Leaderboard leaderboard, int limit) {
         List<Season> found = new ArrayList<>();
@@ -256,7 +259,7 @@ public final class Leaderboards {
     }
 
     /** The score of a player in the season of a leaderboard. */
-    Optional<Score> score(Leaderboard leaderboard, Player player) {
+    public Optional<Score> score(Leaderboard leaderboard, Player player) {
         return score(leaderboard.member(player));
     }
 
@@ -267,7 +270,7 @@ public final class Leaderboards {
     }
 
     /** The row of a member that has a score. */
-    Optional<Score> score(Id128 member) {
+    public Optional<Score> score(Id128 member) {
         return scores.find(Key.of(member)).filter(Score::isRanked);
     }
 
@@ -342,7 +345,7 @@ public final class Leaderboards {
 
     /** Clears the scores of the command's members. */
     void remove(RemoveMembers command) {
-        find(name(command.tenant(), command.leaderboard()))
+        find(BoardKeys.name(command.tenant(), command.leaderboard()))
                 .ifPresent(row -> command.players().forEach(one -> remove(row, one)));
     }
 
@@ -355,12 +358,11 @@ public final class Leaderboards {
     }
 
     /** Restores the score that a player had before the revoked events. */
-    void revoke(ScoresRevoked event, long sequence) {
-        leaderboards.put(leaderboard(event.leaderboard()).revoked(sequence));
-        scores.put(
-                row(event.cause().member()).orElseThrow().having(event.cause().then()));
-        profiles.removeMetadata(event.cause().member());
-        amend(event.leaderboard(), event.cause().season(), sequence);
+    public void revoke(long leaderboard, long season, Id128 member, Held restored, long sequence) {
+        leaderboards.put(leaderboard(leaderboard).revoked(sequence));
+        scores.put(row(member).orElseThrow().having(restored));
+        profiles.removeMetadata(member);
+        amend(leaderboard, season, sequence);
     }
 
     /** Has the final standings of a season written again, if it is closed. */

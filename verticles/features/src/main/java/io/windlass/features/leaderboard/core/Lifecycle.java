@@ -1,6 +1,12 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Spread;
+import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.Cron;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.RecordTable;
@@ -92,7 +98,7 @@ public final class Lifecycle {
     }
 
     /** Whether the season with this number is one of the leaderboard's. */
-    boolean hasSeason(Leaderboard row, long season) {
+    public boolean hasSeason(Leaderboard row, long season) {
         return state.inSeason(row, state.season(season).ordinal())
                 .filter(then -> then.season() == season)
                 .isPresent();
@@ -129,7 +135,7 @@ public final class Lifecycle {
         for (long number = 1; number <= spread.count(); number++) {
             Leaderboard row = spread(number);
             if (!row.isDeleted()) {
-                Id128 name = Leaderboards.name(row.tenant(), state.idOf(row));
+                Id128 name = BoardKeys.name(row.tenant(), state.idOf(row));
                 all.add(name);
                 if (row.isAscending()) {
                     ascending.add(name);
@@ -199,7 +205,7 @@ public final class Lifecycle {
 
     /** Returns the new row. A single-partition leaderboard with the id becomes spread. */
     Leaderboard open(OpenLeaderboard command, boolean isAscending, long endNanos, Moment moment) {
-        Id128 name = Leaderboards.name(command.tenant(), command.id());
+        Id128 name = BoardKeys.name(command.tenant(), command.id());
         state.keys().removeExpiry(name);
         // Its scores are marked with their order.
         state.find(name).filter(row -> row.isAscending() != isAscending).ifPresent(this::delete);
@@ -251,7 +257,7 @@ public final class Lifecycle {
 
     /** Settings and seasons take the right to operate, so the right to score must not end them. */
     private void removeExpiry(Leaderboard row) {
-        state.keys().removeExpiry(Leaderboards.name(row.tenant(), state.idOf(row)));
+        state.keys().removeExpiry(BoardKeys.name(row.tenant(), state.idOf(row)));
     }
 
     /** Frees the id at once, and leaves the scores to {@link Remains}. Called by events only. */

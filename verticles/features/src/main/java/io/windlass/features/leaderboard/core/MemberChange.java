@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.rule.GuardedCommand;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.windlass.features.leaderboard.core;
 
-import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard.Rules;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.AddsRows;
@@ -42,7 +45,7 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         if (outOfTurn.isPresent()) {
             return outOfTurn.get();
         }
-        Optional<Leaderboard> existing = state.find(Leaderboards.name(tenant, id));
+        Optional<Leaderboard> existing = state.find(BoardKeys.name(tenant, id));
         long next = state.lifecycle().spreadCount() + 1;
         // A single-partition leaderboard opened while this command was in flight becomes spread.
         boolean isOvertaken =
@@ -50,13 +53,13 @@ public record OpenLeaderboard(int tenant, Rules rules, long spread, String id, S
         if (existing.isPresent() && !isOvertaken) {
             Differences differs = differences(state, existing.get(), isAscending, zone);
             return differs.isEmpty()
-                    ? Outcome.answered(Answer.done(LeaderboardDocuments.leaderboard(state, existing.get())))
+                    ? Outcome.answered(Answer.done(BoardAnswers.Settings.of(state, existing.get())))
                     : Outcome.answered(
                             Answer.rejected(LeaderboardRejection.LEADERBOARD_EXISTS_DIFFERENT, differs::write));
         }
         return state.hasRoomForSeason()
                 ? Outcome.logged(event.apply(spread == NEXT ? numbered(next) : this))
-                : LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+                : Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
     }
 
     /** Returns the fields in which {@code existing} differs from this request. */

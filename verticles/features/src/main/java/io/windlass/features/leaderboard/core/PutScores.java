@@ -3,6 +3,8 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.packed.PackableCommand;
@@ -110,14 +112,14 @@ public record PutScores(int flags, int tenant, String leaderboard, List<Entry> e
 
     private Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found) {
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+            return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         if (found.isEmpty() && !state.hasRoomForSeason()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
+            return Outcome.refused(LeaderboardRejection.LEADERBOARDS_EXHAUSTED);
         }
         Optional<ScoreChanges> changes = ScoreChanges.of(this, state, found);
         if (changes.isEmpty()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
+            return Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE);
         }
         long season = found.isPresent() ? found.get().season() : state.nextSeason();
         return changes.get().list().isEmpty()

@@ -1,6 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.score.OutsideScan;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;

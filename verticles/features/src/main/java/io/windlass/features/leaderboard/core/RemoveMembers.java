@@ -3,6 +3,9 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
@@ -30,13 +33,13 @@ public record RemoveMembers(int tenant, String leaderboard, List<Player> players
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, leaderboard);
+        Id128 name = BoardKeys.name(tenant, leaderboard);
         if (state.keys().hash(name, moment).isPresent()) {
             return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
         Optional<Leaderboard> found = Members.of(state, name, moment).leaderboard();
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+            return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         long there = players.stream()
                 .distinct()

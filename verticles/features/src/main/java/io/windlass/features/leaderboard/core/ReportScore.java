@@ -2,6 +2,12 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Unavailable;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.CommandId;
@@ -39,7 +45,7 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
     /** Decides the report. The caller has checked that the id {@code event}, if any, is unused. */
     Outcome<Leaderboards> decide(Leaderboards state, Optional<Leaderboard> found, Optional<CommandId> event) {
         if (found.isEmpty()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
+            return Outcome.refused(LeaderboardRejection.LEADERBOARD_NOT_FOUND);
         }
         if (found.get().rules().isSpread() != isSpread) {
             return Outcome.answered(new Unavailable(Unavailable.Reason.STARTING, "the leaderboard is being opened"));
@@ -48,7 +54,7 @@ public record ReportScore(Player player, ScoreReport report, boolean isSpread) i
         Optional<Points> after =
                 report.after(found.get().rules().operator(), found.get().isAscending(), before.map(Score::points));
         return after.isEmpty()
-                ? LeaderboardCommand.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
+                ? Outcome.refused(LeaderboardRejection.SCORE_OUT_OF_RANGE)
                 : Outcome.logged(new Scored(
                         found.get().number(),
                         found.get().member(player),

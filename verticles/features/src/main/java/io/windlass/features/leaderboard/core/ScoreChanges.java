@@ -1,6 +1,13 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.PutScores.Entry;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.ScoreChange;
+import io.windlass.features.leaderboard.score.ScoreReport;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.protocol.RespCommand;
 import java.util.ArrayList;

@@ -1,7 +1,11 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Held;
+
 /** An event that changes scores and links to each affected player's previous score event. */
-sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
+public sealed interface ScoreEvent extends LeaderboardEvent permits Scored, ScoresPut {
     /** The score of a player before this event. */
     Held before(Player player);
 

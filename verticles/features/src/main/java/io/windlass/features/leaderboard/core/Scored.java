@@ -3,6 +3,12 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.ScoreReport;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Command;
@@ -22,7 +28,7 @@ import java.util.Optional;
  * </pre>
  *
  * @param leaderboard the number of the leaderboard
- * @param member see {@link Score}
+ * @param member see {@code Score}
  * @param user the user id; formats 1 and 2 have it only for a new member
  * @param report the reported score or delta
  * @param before the previous score

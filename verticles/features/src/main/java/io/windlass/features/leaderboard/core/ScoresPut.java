@@ -1,6 +1,10 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Sink;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.ScoreChange;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;

@@ -1,5 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.season.Cron;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.RecordEvent;
 import io.windlass.kernel.rule.Moment;

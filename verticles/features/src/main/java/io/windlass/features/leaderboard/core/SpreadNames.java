@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.SharedTable;
@@ -20,13 +21,13 @@ public record SpreadNames(long number, Set<Id128> names, Set<Id128> ascending) i
     /** Whether the lowest score wins on the request's spread leaderboard. */
     public static boolean isAscending(Request request) {
         String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class).ascending().contains(Leaderboards.name(request.tenant(), id));
+        return request.shared(SpreadNames.class).ascending().contains(BoardKeys.name(request.tenant(), id));
     }
 
     /** Whether the request's leaderboard is spread. */
     public static boolean has(Request request) {
         String id = request.get(LeaderboardFields.ID);
-        return request.shared(SpreadNames.class).names().contains(Leaderboards.name(request.tenant(), id));
+        return request.shared(SpreadNames.class).names().contains(BoardKeys.name(request.tenant(), id));
     }
 
     /** Routes by {@code user} if the request's leaderboard is spread, otherwise by its id. */

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.rule.Command;
 import io.windlass.kernel.table.RowFollower;
 import io.windlass.kernel.table.Rows;

@@ -1,6 +1,13 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.profile.Profile;
+import io.windlass.features.leaderboard.score.OutsideScan;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.effect.Announcement;
 import io.windlass.kernel.effect.Retry;
@@ -202,8 +209,8 @@ public final class Winners {
         Leaderboard row = state.leaderboard(one.leaderboard);
         String id = state.idOf(row);
         Season season = state.season(one.season);
-        Document ended = LeaderboardDocuments.ended(id, season);
-        String name = Long.toHexString(Leaderboards.name(row.tenant(), id).high());
+        Document ended = BoardAnswers.Ended.of(id, season);
+        String name = Long.toHexString(BoardKeys.name(row.tenant(), id).high());
         return new Announcement(
                 row.tenant(), "season-" + name + "-" + one.season + "-" + season.endedAtNanos(), SEASON_ENDED, out -> {
                     ended.write(out);

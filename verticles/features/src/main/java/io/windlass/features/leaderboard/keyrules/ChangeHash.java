@@ -1,7 +1,8 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -76,7 +77,7 @@ public record ChangeHash(int tenant, String key, Mode mode, List<Pair> pairs, Op
     }
 
     private Id128 name() {
-        return Leaderboards.name(tenant, key);
+        return BoardKeys.name(tenant, key);
     }
 
     @Override

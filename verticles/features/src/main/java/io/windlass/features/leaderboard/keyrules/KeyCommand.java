@@ -1,7 +1,8 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardCommand;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.HashField;
@@ -74,7 +75,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            Id128 name = Leaderboards.name(tenant, key);
+            Id128 name = BoardKeys.name(tenant, key);
             Optional<KeyRow> row = state.keys().find(name);
             long end = row.map(KeyRow::expiresAtMillis).orElse(KeyRow.NEVER);
             long now = KeyRow.millis(moment);
@@ -96,7 +97,7 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
 
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            Id128 name = Leaderboards.name(tenant, key);
+            Id128 name = BoardKeys.name(tenant, key);
             Optional<KeyRow> row = state.keys().find(name).filter(one -> !isExpiry || one.hasExpired(moment));
             if (row.isEmpty()) {
                 return Outcome.answered(number(0));
@@ -116,12 +117,12 @@ public sealed interface KeyCommand extends RecordCommand<Leaderboards>
     record RenameHash(int tenant, String key, String newKey, boolean isNewOnly) implements KeyCommand {
         @Override
         public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-            if (state.keys().hash(Leaderboards.name(tenant, key), moment).isEmpty()) {
+            if (state.keys().hash(BoardKeys.name(tenant, key), moment).isEmpty()) {
                 return Outcome.refused(KeyRejection.NO_SUCH_KEY);
             }
             return isNewOnly
                             && state.keys()
-                                    .hash(Leaderboards.name(tenant, newKey), moment)
+                                    .hash(BoardKeys.name(tenant, newKey), moment)
                                     .isPresent()
                     ? Outcome.answered(number(0))
                     : Outcome.logged(new KeyEvent.HashRenamed(this));

@@ -1,9 +1,11 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardEvent;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
+import io.windlass.features.leaderboard.revocation.ScoresRevoked;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.record.MessageTypes;
@@ -17,7 +19,7 @@ import java.util.List;
 public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     /** The types of the events of leaderboards, and of these. */
     static List<MessageType<Event<Leaderboards>>> allTypes() {
-        return MessageTypes.of(LeaderboardEvent.class, KeyEvent.class);
+        return MessageTypes.of(LeaderboardEvent.class, ScoresRevoked.class, KeyEvent.class);
     }
 
     @Override
@@ -48,7 +50,7 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     record RedisExpirySet(long expiresAtMillis, SetExpiry cause) implements KeyEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            Id128 name = Leaderboards.name(cause.tenant(), cause.key());
+            Id128 name = BoardKeys.name(cause.tenant(), cause.key());
             KeyRow row = state.keys()
                     .hash(name, moment)
                     .orElse(new KeyRow(name, cause.tenant(), cause.key(), KeyRow.Contents.NONE, 0, 0, 0));
@@ -61,7 +63,7 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
     record KeyDeleted(KeyCommand.DeleteKey cause) implements KeyEvent {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
-            state.keys().find(Leaderboards.name(cause.tenant(), cause.key())).ifPresent(state.keys()::delete);
+            state.keys().find(BoardKeys.name(cause.tenant(), cause.key())).ifPresent(state.keys()::delete);
         }
     }
 
@@ -71,9 +73,9 @@ public sealed interface KeyEvent extends RecordEvent<Leaderboards> {
         @Override
         public void evolve(Leaderboards state, Moment moment) {
             KeyRow row = state.keys()
-                    .find(Leaderboards.name(cause.tenant(), cause.key()))
+                    .find(BoardKeys.name(cause.tenant(), cause.key()))
                     .orElseThrow();
-            Id128 name = Leaderboards.name(cause.tenant(), cause.newKey());
+            Id128 name = BoardKeys.name(cause.tenant(), cause.newKey());
             state.keys().rename(row, name, cause.newKey(), moment);
         }
     }

@@ -1,9 +1,10 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
@@ -28,11 +29,10 @@ public record ReleaseMembers(int tenant, String key, List<ReplaceMembers.Member>
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, key);
+        Id128 name = BoardKeys.name(tenant, key);
         Members members = Members.of(state, name, moment);
         List<Player> unchanged = copied.stream()
-                .filter(one ->
-                        members.score(Leaderboards.member(name, one.name())).equals(Optional.of(one.score())))
+                .filter(one -> members.score(BoardKeys.member(name, one.name())).equals(Optional.of(one.score())))
                 .map(one -> Player.of(tenant, key, one.name()))
                 .toList();
         return new RemoveMembers(tenant, key, unchanged).decide(state, moment);

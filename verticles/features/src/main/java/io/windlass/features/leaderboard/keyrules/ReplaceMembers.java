@@ -1,9 +1,10 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.kernel.answer.Answer;
@@ -39,7 +40,7 @@ public record ReplaceMembers(int tenant, String key, List<String> removed, List<
         public static List<Member> among(Members members, Id128 key, List<String> names) {
             List<Member> present = new ArrayList<>();
             for (String name : names) {
-                members.score(Leaderboards.member(key, name)).ifPresent(score -> present.add(new Member(name, score)));
+                members.score(BoardKeys.member(key, name)).ifPresent(score -> present.add(new Member(name, score)));
             }
             return present;
         }
@@ -55,7 +56,7 @@ public record ReplaceMembers(int tenant, String key, List<String> removed, List<
     public boolean isFreeing(Leaderboards decided, boolean hasReserve) {
         return added.isEmpty()
                 || (source.isPresent()
-                        && decided.find(Leaderboards.name(tenant, key)).isPresent());
+                        && decided.find(BoardKeys.name(tenant, key)).isPresent());
     }
 
     @Override
@@ -83,7 +84,7 @@ public record ReplaceMembers(int tenant, String key, List<String> removed, List<
     }
 
     private List<Member> present(Leaderboards state, String from, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, from);
+        Id128 name = BoardKeys.name(tenant, from);
         return Member.among(
                 Members.of(state, name, moment),
                 name,

@@ -1,7 +1,8 @@
 package io.windlass.features.leaderboard.keyrules;
 
 import io.windlass.base.wire.Id128;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
@@ -41,7 +42,7 @@ public record SetExpiry(int tenant, String key, long millis, boolean isRelative,
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, key);
+        Id128 name = BoardKeys.name(tenant, key);
         Optional<KeyRow> row = state.keys().find(name).filter(one -> !one.hasExpired(moment));
         Optional<Leaderboard> board = state.find(name);
         long now = KeyRow.millis(moment);

@@ -75,10 +75,7 @@ final class HashQuestions {
     }
 
     private static Reply some(RedisArguments words) {
-        List<String> names = new ArrayList<>();
-        do {
-            names.add(words.bytes("field", HashCommands.FIELD_BYTES_MAX));
-        } while (words.hasMore());
+        List<String> names = words.oneOrMore(() -> words.bytes("field", HashCommands.FIELD_BYTES_MAX));
         return (keys, hash) -> {
             List<Document> values = new ArrayList<>();
             long bytes = 0;

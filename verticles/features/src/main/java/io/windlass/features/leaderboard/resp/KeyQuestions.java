@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.Leaderboards;
@@ -47,7 +48,7 @@ final class KeyQuestions {
         return new RespCommand<>(name, Scope.READ, usage, List.of(example), (tenant, arguments) -> {
             RedisArguments words = new RedisArguments(arguments);
             String key = words.sought(LeaderboardFields.KEY);
-            Question<Leaderboards> question = reader.read(words, Leaderboards.name(tenant, key));
+            Question<Leaderboards> question = reader.read(words, BoardKeys.name(tenant, key));
 
             return words.end(() -> new Verb.Inquiry<>(Route.of(tenant, key), question));
         });

@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
 import io.windlass.features.leaderboard.keyspace.KeyRow;
@@ -112,7 +113,7 @@ final class KeyScan implements Plan<Leaderboards> {
                 Leaderboard row = state.leaderboard(number);
                 if (row.tenant() == tenant && !row.isDeleted() && row.rules().isRankedHere()) {
                     String id = state.idOf(row);
-                    if (Members.of(state, Leaderboards.name(tenant, id), now).size() > 0) {
+                    if (Members.of(state, BoardKeys.name(tenant, id), now).size() > 0) {
                         ids.add(id);
                     }
                 }

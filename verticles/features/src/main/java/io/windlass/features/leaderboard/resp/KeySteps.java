@@ -1,5 +1,6 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.keyrules.KeyCommand;
 import io.windlass.features.leaderboard.keyrules.ReplaceMembers;
@@ -27,7 +28,7 @@ record KeySteps(int tenant, String key) {
     }
 
     private Step<Leaderboards, KeyState> read(int limit, Optional<List<String>> among) {
-        return Plan.read(Route.of(tenant, key), new KeyState.ReadKey(Leaderboards.name(tenant, key), limit, among));
+        return Plan.read(Route.of(tenant, key), new KeyState.ReadKey(BoardKeys.name(tenant, key), limit, among));
     }
 
     /** Reads the key with those of {@code names} that it has, however large it is. */

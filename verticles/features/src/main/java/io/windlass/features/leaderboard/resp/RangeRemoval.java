@@ -1,12 +1,13 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.GuardedChange;
 import io.windlass.features.leaderboard.core.GuardedChange.Expected;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.Members;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.RemoveMembers;
 import io.windlass.features.leaderboard.resp.SortedSetRange.Places;
 import io.windlass.kernel.answer.Answer;
@@ -89,7 +90,7 @@ final class RangeRemoval implements Plan<Leaderboards> {
 
     private Step<Leaderboards, Answer> lookUp(int retries) {
         Route route = Route.of(tenant, leaderboard);
-        return Plan.read(route, new Find(Leaderboards.name(tenant, leaderboard), range, order, left))
+        return Plan.read(route, new Find(BoardKeys.name(tenant, leaderboard), range, order, left))
                 .then(part -> remove(route, part, retries));
     }
 

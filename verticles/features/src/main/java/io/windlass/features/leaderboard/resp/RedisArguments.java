@@ -6,6 +6,7 @@ import io.windlass.kernel.field.FieldTypes;
 import io.windlass.kernel.field.Read;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -134,6 +135,15 @@ final class RedisArguments {
             refuse("min or max is not a float");
         }
         return bound.orElse(ScoreBound.LOWEST);
+    }
+
+    /** Reads items until the arguments end, at least one. */
+    <T> List<T> oneOrMore(Supplier<T> item) {
+        List<T> items = new ArrayList<>();
+        do {
+            items.add(item.get());
+        } while (hasMore());
+        return items;
     }
 
     /** The number of remaining arguments. */

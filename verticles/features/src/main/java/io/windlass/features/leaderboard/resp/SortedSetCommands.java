@@ -1,8 +1,8 @@
 package io.windlass.features.leaderboard.resp;
 
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.PutScores;
 import io.windlass.features.leaderboard.core.PutScores.Entry;
 import io.windlass.features.leaderboard.core.RemoveMembers;
@@ -138,15 +138,11 @@ public final class SortedSetCommands {
     private static Read<Verb.Demand<Leaderboards>> remove(int tenant, List<String> arguments) {
         RedisArguments words = new RedisArguments(arguments);
         String key = words.id(LeaderboardFields.KEY);
-        List<Player> players = new ArrayList<>();
-        do {
-            players.add(Player.of(tenant, key, words.id(LeaderboardFields.MEMBER)));
-        } while (words.hasMore());
+        List<Player> players = words.oneOrMore(() -> Player.of(tenant, key, words.id(LeaderboardFields.MEMBER)));
         return words.end(() -> new Verb.Intent<>(Route.of(tenant, key), new RemoveMembers(tenant, key, players)));
     }
 
     private static Verb.Demand<Leaderboards> intent(PutScores command) {
-        return new Verb.Intent<>(
-                new Route(Route.Target.IDS, command.tenant(), List.of(command.leaderboard())), command);
+        return new Verb.Intent<>(Route.of(command.tenant(), command.leaderboard()), command);
     }
 }

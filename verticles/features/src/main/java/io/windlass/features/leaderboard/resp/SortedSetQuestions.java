@@ -1,6 +1,7 @@
 package io.windlass.features.leaderboard.resp;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
@@ -109,7 +110,7 @@ final class SortedSetQuestions {
     }
 
     private static Id128 member(RedisArguments words, Id128 leaderboard) {
-        return Leaderboards.member(leaderboard, words.sought(LeaderboardFields.MEMBER));
+        return BoardKeys.member(leaderboard, words.sought(LeaderboardFields.MEMBER));
     }
 
     private static Function<Members, Answer> score(RedisArguments words, Id128 leaderboard) {
@@ -118,10 +119,7 @@ final class SortedSetQuestions {
     }
 
     private static Function<Members, Answer> scores(RedisArguments words, Id128 leaderboard) {
-        List<Id128> wanted = new ArrayList<>();
-        do {
-            wanted.add(member(words, leaderboard));
-        } while (words.hasMore());
+        List<Id128> wanted = words.oneOrMore(() -> member(words, leaderboard));
         return members -> {
             List<Document> scores =
                     wanted.stream().map(one -> score(members, one)).toList();

@@ -1,9 +1,9 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.features.leaderboard.core.ClosedSeason;
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.kernel.feature.FinalFile;
 import java.util.regex.Pattern;
 

@@ -1,16 +1,20 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.kernel.endpoint.Request;
 import io.windlass.kernel.field.NumberKey;
+import io.windlass.kernel.spi.ranks.SortedSets;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The keys of pages of ranks: the season, then the sort key of the last member. */
@@ -40,13 +44,33 @@ public final class RankPages {
 
     /** The cursor of the page that begins at the place {@code next}, if there is one. */
     public static Optional<String> next(Request request, Header header, int next, Supplier<List<Long>> last) {
-        if (next >= header.total()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                LeaderboardFields.usesOffsets(request)
-                        ? Integer.toString(next)
-                        : NumberKey.text(Stream.concat(Stream.of((long) header.season()), last.get().stream())
-                                .toList()));
+        return next < header.total() ? Optional.of(cursor(request, header, next, last)) : Optional.empty();
+    }
+
+    /** The cursor of a page that is known to exist. */
+    public static String cursor(Request request, Header header, long next, Supplier<List<Long>> last) {
+        return LeaderboardFields.usesOffsets(request)
+                ? Long.toString(next)
+                : NumberKey.text(Stream.concat(Stream.of((long) header.season()), last.get().stream())
+                        .toList());
+    }
+
+    /** The sort key in an external engine: the score, then the bytes of the user id. */
+    public static List<Long> sortKey(SortedSets.Member member) {
+        long[] name =
+                BitSet.valueOf(member.name().getBytes(StandardCharsets.UTF_8)).toLongArray();
+        return LongStream.concat(LongStream.of(member.score()), LongStream.of(name))
+                .boxed()
+                .toList();
+    }
+
+    /** The member whose {@link #sortKey} is in a cursor, if any. */
+    public static Optional<SortedSets.Member> lastMember(NumberKey cursor) {
+        long[] words =
+                cursor.numbers().stream().skip(2).mapToLong(Long::longValue).toArray();
+        String name = new String(BitSet.valueOf(words).toByteArray(), StandardCharsets.UTF_8);
+        return name.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SortedSets.Member(name, cursor.numbers().get(1)));
     }
 }

@@ -1,13 +1,16 @@
 package io.windlass.features.leaderboard.spread;
 
 import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.LeaderboardRejection;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
 import io.windlass.features.leaderboard.core.SpreadNames;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.answer.Document;
 import io.windlass.kernel.endpoint.Plan;
@@ -40,7 +43,7 @@ public final class SpreadRanks {
     /** The plan of a query on the request's leaderboard in {@code season}, by default the current one. */
     public static Plan<Leaderboards> plan(
             Request request, Optional<Long> season, Function<SpreadRanks, Step<Leaderboards, Document>> steps) {
-        Id128 name = Leaderboards.name(request.tenant(), request.get(LeaderboardFields.ID));
+        Id128 name = BoardKeys.name(request.tenant(), request.get(LeaderboardFields.ID));
         return partitions -> steps.apply(new SpreadRanks(request, new SpreadQuery(name, season, partitions)))
                 .map(Answer::done);
     }
@@ -99,7 +102,7 @@ public final class SpreadRanks {
         return neighbours(request.get(LeaderboardFields.USER_PATH), request.number(LeaderboardFields.SIDE, 4))
                 .then(entries -> entries.isEmpty()
                         ? Plan.refuse(LeaderboardRejection.USER_NOT_RANKED)
-                        : Plan.done(document(entries)));
+                        : Plan.done(LeaderboardDocuments.list(entries)));
     }
 
     public Step<Leaderboards, Document> view() {
@@ -114,7 +117,7 @@ public final class SpreadRanks {
         List<Player> players =
                 request.get(LeaderboardFields.USERS).stream().map(this::player).toList();
         return query.readAll(partition -> new SpreadReaders.ReadAmong(players))
-                .map(parts -> document(Entry.fromTheTop(merged(parts, part -> part), isAscending)));
+                .map(parts -> LeaderboardDocuments.list(Entry.fromTheTop(merged(parts, part -> part), isAscending)));
     }
 
     /** Each partition closes its seasons independently, so their end times differ slightly. */
@@ -123,14 +126,14 @@ public final class SpreadRanks {
         return query.readLowest(new SpreadReaders.CountSeasons(List.of(), limit))
                 .then(lowest -> query.readAll(partition -> new SpreadReaders.CountSeasons(lowest.seasons(), limit)))
                 .map(parts -> {
-                    List<Document> seasons = new ArrayList<>();
-                    for (var season : parts.get(0).seasons()) {
-                        int total = parts.stream()
-                                .mapToInt(part -> part.sizes().get(seasons.size()))
-                                .sum();
-                        seasons.add(LeaderboardDocuments.season(season, total));
-                    }
-                    return LeaderboardDocuments.seasons(request.get(LeaderboardFields.ID), seasons);
+                    List<Season> seasons = parts.get(0).seasons();
+                    int newest = seasons.get(0).ordinal();
+                    return BoardAnswers.Seasons.of(
+                            request.get(LeaderboardFields.ID),
+                            seasons,
+                            season -> parts.stream()
+                                    .mapToInt(part -> part.sizes().get(newest - season.ordinal()))
+                                    .sum());
                 });
     }
 
@@ -194,9 +197,5 @@ public final class SpreadRanks {
 
     private Player player(String user) {
         return Player.of(request.tenant(), request.get(LeaderboardFields.ID), user);
-    }
-
-    private static Document document(List<Entry> entries) {
-        return out -> out.list("entries", LeaderboardDocuments.entries(entries));
     }
 }

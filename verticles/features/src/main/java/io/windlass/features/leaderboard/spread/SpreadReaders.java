@@ -1,12 +1,12 @@
 package io.windlass.features.leaderboard.spread;
 
-import io.windlass.features.leaderboard.core.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
 import io.windlass.features.leaderboard.core.LeaderboardView;
 import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
 import io.windlass.features.leaderboard.core.Leaderboards;
-import io.windlass.features.leaderboard.core.Player;
-import io.windlass.features.leaderboard.core.Season;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.features.leaderboard.spread.SpreadQuery.Reader;
 import io.windlass.kernel.field.NumberKey;
 import java.util.ArrayList;

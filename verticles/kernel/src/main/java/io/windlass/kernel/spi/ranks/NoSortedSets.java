@@ -18,6 +18,12 @@ final class NoSortedSets implements SortedSets {
     }
 
     @Override
+    public void after(
+            int tenant, String set, boolean isAscending, Member last, int count, Consumer<Optional<Stretch>> onRead) {
+        onRead.accept(Optional.empty());
+    }
+
+    @Override
     public void around(
             int tenant, String set, boolean isAscending, String member, int each, Consumer<Optional<Stretch>> onRead) {
         onRead.accept(Optional.empty());

@@ -30,6 +30,9 @@ public interface SortedSets {
     /** Reads up to {@code count} members of a set, starting at {@code place}. */
     void read(int tenant, String set, boolean isAscending, long place, int count, Consumer<Optional<Stretch>> onRead);
 
+    /** Reads up to {@code count} members that sort after {@code last}, which may have moved or left since. */
+    void after(int tenant, String set, boolean isAscending, Member last, int count, Consumer<Optional<Stretch>> onRead);
+
     /**
      * Reads {@code member} with up to {@code each} neighbours on either side; the range is empty if
      * it is absent.

@@ -1,0 +1,93 @@
+package io.windlass.features.leaderboard.api;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments.Header;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.LeaderboardView.Entry;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.spread.RankPages;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.endpoint.Request;
+import io.windlass.kernel.field.Field;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Answers queries on one season of a leaderboard from the rows of its partition. */
+record LocalRanks(Request request, Leaderboards state, Leaderboard leaderboard) {
+    Answer top() {
+        int limit = request.number(LeaderboardFields.LIMIT, 100);
+        int from = RankPages.start(state, leaderboard, 0, LeaderboardFields.cursor(request));
+        Header header = Header.of(state, leaderboard);
+        List<Entry> entries = state.view().read(leaderboard, from, limit);
+        int next = from + entries.size();
+        Optional<String> cursor =
+                RankPages.next(request, header, next, () -> state.view().sortKey(leaderboard, 0, next - 1));
+        return Answer.done(LeaderboardDocuments.page(header, entries, cursor));
+    }
+
+    Answer standing() {
+        OptionalInt place = place(LeaderboardFields.USER_PATH);
+        if (place.isEmpty()) {
+            return Answer.rejected(LeaderboardRejection.USER_NOT_RANKED);
+        }
+        Entry entry = state.view().read(leaderboard, place.getAsInt(), 1).get(0);
+        int total = state.view().size(leaderboard);
+        return Answer.done(LeaderboardDocuments.standing(entry, place.getAsInt(), total));
+    }
+
+    Answer around() {
+        OptionalInt place = place(LeaderboardFields.USER_PATH);
+        if (place.isEmpty()) {
+            return Answer.rejected(LeaderboardRejection.USER_NOT_RANKED);
+        }
+        List<Entry> entries =
+                state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.SIDE, 4));
+        return Answer.done(LeaderboardDocuments.list(entries));
+    }
+
+    /** A user without a score gets the top entries but no neighbours. */
+    Answer view() {
+        List<Entry> top = state.view().read(leaderboard, 0, request.number(LeaderboardFields.TOP, 10));
+        OptionalInt place = place(LeaderboardFields.USER_QUERY);
+        List<Entry> around = place.isEmpty()
+                ? List.of()
+                : state.view().around(leaderboard, place.getAsInt(), request.number(LeaderboardFields.AROUND, 4));
+        return Answer.done(LeaderboardDocuments.view(Header.of(state, leaderboard), top, around));
+    }
+
+    Answer among() {
+        List<Id128> members =
+                request.get(LeaderboardFields.USERS).stream().map(this::member).toList();
+        List<Entry> entries = state.view().among(leaderboard, members);
+        return Answer.done(LeaderboardDocuments.list(entries));
+    }
+
+    private OptionalInt place(Field<String> user) {
+        return request.find(user)
+                .map(name -> state.view().place(leaderboard, member(name)))
+                .orElse(OptionalInt.empty());
+    }
+
+    private Id128 member(String user) {
+        return leaderboard.member(Player.of(request.tenant(), request.get(LeaderboardFields.ID), user));
+    }
+
+    Answer seasons() {
+        return Answer.done(BoardAnswers.Seasons.of(
+                state.idOf(leaderboard),
+                state.seasons(leaderboard, request.number(LeaderboardFields.LIMIT, 100)),
+                season -> state.size(leaderboard, season)));
+    }
+
+    Answer mayWatch() {
+        return leaderboard.rules().isRankedHere()
+                ? Answer.done()
+                : Answer.rejected(LeaderboardRejection.LEADERBOARD_SPREAD);
+    }
+}

@@ -1,0 +1,110 @@
+package io.windlass.features.leaderboard.core;
+
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Operator;
+import io.windlass.features.leaderboard.board.Tie;
+import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.record.Pages;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.record.StoredCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/** The answers about leaderboards as a whole and their seasons. */
+public final class BoardAnswers {
+    public static final String TIME = "2026-11-22T09:00:00.000000001Z";
+
+    private BoardAnswers() {}
+
+    enum Order implements StoredCode {
+        @Code(1)
+        DESC,
+        @Code(2)
+        ASC
+    }
+
+    enum Partitioning implements StoredCode {
+        @Code(1)
+        SINGLE,
+        @Code(2)
+        HASH
+    }
+
+    enum Backend implements StoredCode {
+        @Code(1)
+        EMBEDDED,
+        @Code(2)
+        REDIS
+    }
+
+    /** The settings of a leaderboard. */
+    public record Settings(
+            @Property(example = "chess") String id,
+            @Property Operator operator,
+            @Property Tie tie,
+
+            @Property(example = "0 0 1 * *", max = LeaderboardFields.RESET_CHARS_MAX)
+            Optional<String> reset,
+
+            @Property(example = TIME) long openedAtNanos,
+            @Property Order order,
+            @Property(example = "UTC") String timeZone,
+            @Property Partitioning partition,
+            @Property Backend backend)
+            implements RecordDocument {
+        public static Settings of(Leaderboards state, Leaderboard row) {
+            return new Settings(
+                    state.idOf(row),
+                    row.rules().operator(),
+                    row.rules().tie(),
+                    Optional.of(state.resetOf(row)).filter(reset -> !reset.isEmpty()),
+                    row.openedAtNanos(),
+                    row.isAscending() ? Order.ASC : Order.DESC,
+                    state.lifecycle().zoneOf(row),
+                    row.rules().isSpread() ? Partitioning.HASH : Partitioning.SINGLE,
+                    row.rules().isOutside() ? Backend.REDIS : Backend.EMBEDDED);
+        }
+    }
+
+    /** A season that has ended. */
+    public record Ended(
+            @Property(example = "chess") String id,
+            @Property(example = "1", min = 1) long season,
+            @Property(example = TIME) long beganAtNanos,
+            @Property(example = TIME) long endedAtNanos)
+            implements RecordDocument {
+        static Ended of(String id, Season season) {
+            return new Ended(id, season.ordinal(), season.beganAtNanos(), season.endedAtNanos());
+        }
+    }
+
+    record ListedSeason(
+            @Property(example = "1", min = 1) long season,
+            @Property(example = "2") long total,
+            @Property(example = TIME) long beganAtNanos,
+            @Property(example = TIME) Optional<Long> endedAtNanos) {}
+
+    /** A page of seasons, newest first. */
+    public record Seasons(
+            @Property(example = "chess") String id,
+            @Property(max = LeaderboardFields.LIMIT_MAX) List<ListedSeason> seasons,
+            @Pages.Next Optional<String> nextCursor)
+            implements RecordDocument {
+        public static Seasons of(String id, List<Season> page, ToIntFunction<Season> total) {
+            List<ListedSeason> listed = page.stream()
+                    .map(season -> new ListedSeason(
+                            season.ordinal(),
+                            total.applyAsInt(season),
+                            season.beganAtNanos(),
+                            Optional.of(season.endedAtNanos()).filter(end -> end != 0)))
+                    .toList();
+            Season last = page.get(page.size() - 1);
+            return new Seasons(
+                    id,
+                    listed,
+                    last.before() == 0 ? Optional.empty() : Optional.of(Integer.toString(last.ordinal() - 1)));
+        }
+    }
+}

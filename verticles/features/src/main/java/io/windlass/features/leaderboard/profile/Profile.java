@@ -1,0 +1,33 @@
+package io.windlass.features.leaderboard.profile;
+
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.DocumentWriter;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The texts that are shown with a score.
+ *
+ * @param name the player's name, or an empty text
+ * @param metadata sorted by name
+ */
+public record Profile(String name, List<Text> metadata) implements Document {
+    public static final Profile NONE = new Profile("", List.of());
+
+    /** One member of the metadata. */
+    public record Text(String name, String value) {}
+
+    /** The texts of a report. A missing one keeps its value, and an empty one clears it. */
+    public record Change(Optional<String> name, Optional<List<Text>> metadata) {}
+
+    /** Writes the members that are not empty. */
+    @Override
+    public void write(DocumentWriter out) {
+        if (!name.isEmpty()) {
+            out.text("name", name);
+        }
+        if (!metadata.isEmpty()) {
+            out.object("metadata", texts -> metadata.forEach(one -> texts.text(one.name, one.value)));
+        }
+    }
+}

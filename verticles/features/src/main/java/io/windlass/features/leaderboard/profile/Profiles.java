@@ -1,0 +1,95 @@
+package io.windlass.features.leaderboard.profile;
+
+import io.windlass.base.wire.Id128;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.kernel.record.RecordTable;
+import io.windlass.kernel.record.Records;
+import io.windlass.kernel.record.SortedRecords;
+import io.windlass.kernel.table.TableSource;
+import java.util.List;
+
+/** The names of players, which last through all seasons, and the metadata of their scores. */
+public final class Profiles {
+    private final Records<Holder, PlayerName> names;
+    private final Records<Id128, ScoreMetadata> metadata;
+    private final SortedRecords<PlayerName> byLeaderboard;
+
+    /** The number of a leaderboard, and a {@link Player#member}. */
+    public record Holder(long leaderboard, Id128 player) {}
+
+    public record PlayerName(Holder holder, int tenant, String name) {
+        public static final RecordTable<Holder, PlayerName> ROWS =
+                RecordTable.of("leaderboard-player-names", Holder.class, PlayerName.class);
+    }
+
+    /** The metadata of the {@code Score} with the same key. */
+    public record ScoreMetadata(Id128 member, int tenant, List<Profile.Text> texts) {
+        public static final RecordTable<Id128, ScoreMetadata> ROWS =
+                RecordTable.of("leaderboard-score-metadata", Id128.class, ScoreMetadata.class);
+    }
+
+    public Profiles(TableSource source) {
+        this.names = PlayerName.ROWS.in(source);
+        this.metadata = ScoreMetadata.ROWS.in(source);
+        this.byLeaderboard = names.sortedBy(row -> row.holder.leaderboard);
+    }
+
+    public boolean isEmpty() {
+        return names.count() == 0 && metadata.count() == 0;
+    }
+
+    /** The texts of a member of the leaderboard's season. */
+    public Profile of(Leaderboard row, Id128 member) {
+        Holder holder = new Holder(row.number(), Leaderboard.member(member, row.season()));
+        return new Profile(
+                names.find(holder).map(PlayerName::name).orElse(""),
+                metadata.find(member).map(ScoreMetadata::texts).orElse(List.of()));
+    }
+
+    public void change(Leaderboard row, Player player, Profile.Change change) {
+        Holder holder = new Holder(row.number(), player.member());
+        change.name().ifPresent(name -> {
+            if (name.isEmpty()) {
+                removeName(holder);
+            } else {
+                names.put(new PlayerName(holder, row.tenant(), name));
+            }
+        });
+        change.metadata().ifPresent(texts -> {
+            if (texts.isEmpty()) {
+                removeMetadata(row.member(player));
+            } else {
+                metadata.put(new ScoreMetadata(row.member(player), row.tenant(), texts));
+            }
+        });
+    }
+
+    public void remove(Leaderboard row, Player player) {
+        removeName(new Holder(row.number(), player.member()));
+        removeMetadata(row.member(player));
+    }
+
+    public boolean hasName(Holder holder) {
+        return names.count() > 0 && names.contains(holder);
+    }
+
+    public void removeName(Holder holder) {
+        if (hasName(holder)) {
+            names.remove(holder);
+        }
+    }
+
+    public void removeMetadata(Id128 member) {
+        if (metadata.count() > 0 && metadata.contains(member)) {
+            metadata.remove(member);
+        }
+    }
+
+    /** Up to {@code limit} players of a leaderboard who have a name. Reads committed rows only. */
+    public List<Id128> named(long leaderboard, int limit) {
+        return byLeaderboard.between(leaderboard, leaderboard, limit).stream()
+                .map(row -> row.holder.player)
+                .toList();
+    }
+}

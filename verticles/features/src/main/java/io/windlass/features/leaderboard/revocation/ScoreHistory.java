@@ -1,0 +1,156 @@
+package io.windlass.features.leaderboard.revocation;
+
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
+import io.windlass.features.leaderboard.core.LeaderboardDocuments;
+import io.windlass.features.leaderboard.core.LeaderboardFields;
+import io.windlass.features.leaderboard.core.LeaderboardRejection;
+import io.windlass.features.leaderboard.core.Leaderboards;
+import io.windlass.features.leaderboard.core.ScoreEvent;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.answer.Document;
+import io.windlass.kernel.answer.Malformed;
+import io.windlass.kernel.field.NumberKey;
+import io.windlass.kernel.query.Finding;
+import io.windlass.kernel.query.Question;
+import io.windlass.kernel.record.Property;
+import io.windlass.kernel.record.RecordDocument;
+import io.windlass.kernel.rule.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * Finds a user's score before a given event by following the user's score events backwards through
+ * the log.
+ */
+public final class ScoreHistory implements Question<Leaderboards> {
+    private final Player player;
+    private final Optional<Long> season;
+    private final Moment from;
+    private final String reason;
+    private RevokeScores command;
+
+    /**
+     * @param season the ordinal of the season; empty for the current one
+     * @param from the position of the first event to revoke; its time is ignored
+     * @param reason the reason to record with the revocation
+     */
+    public ScoreHistory(Player player, Optional<Long> season, Moment from, String reason) {
+        this.player = player;
+        this.season = season;
+        this.from = from;
+        this.reason = reason;
+    }
+
+    /**
+     * Asks for one page of the reports behind a user's score, newest first. The list ends where the
+     * log does.
+     *
+     * @param season the ordinal of the season; empty for the current one
+     * @param cursor its key has the season and the sequence of the last report
+     */
+    public record Page(Player player, Optional<Long> season, NumberKey cursor, boolean usesOffsets, int limit)
+            implements Question<Leaderboards> {
+        @Override
+        public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
+            return fromScore(
+                    committed,
+                    player,
+                    season,
+                    (row, held) -> cursor.isOffset() ? read(row, held, 0, new ArrayList<>()) : resume(row));
+        }
+
+        private Finding<Leaderboards> resume(Leaderboard row) {
+            return new Finding.Logged<>(
+                    cursor.numbers().get(cursor.numbers().size() - 1),
+                    (state, event, moment) -> event instanceof ScoreEvent last && last.concerns(row, player)
+                            ? read(row, last.before(player), 0, new ArrayList<>())
+                            : new Finding.Found<>(NumberKey.FOREIGN));
+        }
+
+        private Finding<Leaderboards> read(Leaderboard row, Held held, long passed, List<Document> entries) {
+            Supplier<Answer> end =
+                    () -> Answer.done(LeaderboardDocuments.trail(entries, Optional.empty(), !held.isNothing()));
+            if (held.isNothing()) {
+                return new Finding.Found<>(end.get());
+            }
+            return new Finding.Logged<>(
+                    held.since(),
+                    (state, event, moment) -> {
+                        if (passed >= cursor.offset()) {
+                            entries.add(new Report(
+                                    held.points().first(),
+                                    held.points().second(),
+                                    moment.position(),
+                                    moment.timeNanos()));
+                        }
+                        Held before = ((ScoreEvent) event).before(player);
+                        if (entries.size() < limit || before.isNothing()) {
+                            return read(row, before, passed + 1, entries);
+                        }
+                        long ordinal = state.season(row.season()).ordinal();
+                        String next = usesOffsets
+                                ? Long.toString(passed + 1)
+                                : NumberKey.text(List.of(ordinal, held.since()));
+                        return new Finding.Found<>(Answer.done(
+                                LeaderboardDocuments.trail(entries, Optional.of(next), /* isTruncated= */ false)));
+                    },
+                    Optional.of(end));
+        }
+    }
+
+    /** A report in the history of a score. */
+    public record Report(
+            @Property(example = "990", min = Long.MIN_VALUE) long score,
+            @Property(example = "0", min = Long.MIN_VALUE) long subscore,
+
+            @Property(example = "1:18", pattern = "^[0-9]+:[0-9]+$")
+            String position,
+
+            @Property(example = BoardAnswers.TIME) long reportedAtNanos)
+            implements RecordDocument {}
+
+    /** The command that restores the score; null until the query has succeeded. */
+    public RevokeScores command() {
+        return command;
+    }
+
+    @Override
+    public Finding<Leaderboards> ask(Leaderboards committed, Moment now) {
+        if (now.partition() != from.partition()) {
+            String detail = "the leaderboard has positions like " + now.position();
+            return new Finding.Found<>(
+                    new Malformed(LeaderboardFields.INVALID_POSITION, LeaderboardFields.FROM.name(), detail));
+        }
+        return fromScore(committed, player, season, this::back);
+    }
+
+    private static Finding<Leaderboards> fromScore(
+            Leaderboards committed,
+            Player player,
+            Optional<Long> season,
+            BiFunction<Leaderboard, Held, Finding<Leaderboards>> follow) {
+        return committed.readSeason(
+                player.leaderboardName(),
+                season,
+                row -> committed
+                        .score(row, player)
+                        .map(score -> follow.apply(row, score.held()))
+                        .orElse(new Finding.Found<>(Answer.rejected(LeaderboardRejection.USER_NOT_RANKED))));
+    }
+
+    private Finding<Leaderboards> back(Leaderboard leaderboard, Held held) {
+        if (!held.isNothing() && held.since() >= from.sequence()) {
+            return new Finding.Logged<>(
+                    held.since(), (state, event, moment) -> back(leaderboard, ((ScoreEvent) event).before(player)));
+        }
+        command =
+                new RevokeScores(player, leaderboard.season(), from.sequence(), reason, held, leaderboard.revokedAt());
+        return new Finding.Found<>(Answer.done());
+    }
+}

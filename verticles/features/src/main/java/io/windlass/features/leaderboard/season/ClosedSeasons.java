@@ -1,0 +1,27 @@
+package io.windlass.features.leaderboard.season;
+
+import io.windlass.kernel.table.RowFollower;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Indexes closed seasons by the sequence of their last change. Used on the partition's loop. */
+public final class ClosedSeasons implements RowFollower {
+    private final TreeMap<Long, ClosedSeason> byChange = new TreeMap<>();
+
+    @Override
+    public void leaves(int row, long[] words, int at) {
+        byChange.remove(ClosedSeason.ROWS.read(words, at).changedAt());
+    }
+
+    @Override
+    public void enters(int row, long[] words, int at) {
+        ClosedSeason season = ClosedSeason.ROWS.read(words, at);
+        byChange.put(season.changedAt(), season);
+    }
+
+    /** Returns the first season whose last change is later than {@code sequence}. */
+    public Optional<ClosedSeason> changedAfter(long sequence) {
+        return Optional.ofNullable(byChange.higherEntry(sequence)).map(Map.Entry::getValue);
+    }
+}
