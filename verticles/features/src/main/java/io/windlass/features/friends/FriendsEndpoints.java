@@ -97,11 +97,11 @@ final class FriendsEndpoints {
         }
     }
 
-    private static UserId user(Request request) {
+    static UserId user(Request request) {
         return new UserId(request.tenant(), request.get(FriendsFields.USER_ID));
     }
 
-    private static Route route(Request request) {
+    static Route route(Request request) {
         return Route.of(request.tenant(), request.get(FriendsFields.USER_ID));
     }
 

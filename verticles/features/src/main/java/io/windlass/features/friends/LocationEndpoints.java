@@ -5,12 +5,12 @@ import io.windlass.features.friends.state.UserId;
 import io.windlass.kernel.answer.Answer;
 import io.windlass.kernel.endpoint.Endpoint;
 import io.windlass.kernel.endpoint.Request;
-import io.windlass.kernel.endpoint.Route;
 import io.windlass.kernel.endpoint.Verb;
 import io.windlass.kernel.field.Field;
 import io.windlass.kernel.field.Read;
 import io.windlass.kernel.field.Result;
 import io.windlass.kernel.field.Shapes;
+import io.windlass.kernel.record.RecordEndpoint;
 import io.windlass.kernel.signal.Conversation;
 import io.windlass.kernel.signal.LiveClient;
 import io.windlass.kernel.signal.SignalDesk;
@@ -128,9 +128,9 @@ final class LocationEndpoints {
                 new Verb.Ask<>(
                         LocationHistory.RESULT,
                         request -> Read.good(new Verb.Inquiry<>(
-                                route(request),
+                                FriendsEndpoints.route(request),
                                 new LocationHistory(
-                                        user(request),
+                                        FriendsEndpoints.user(request),
                                         request.find(FriendsFields.FROM).orElse(0L),
                                         request.find(FriendsFields.TO).orElse(Long.MAX_VALUE),
                                         POINTS_MAX,
@@ -138,26 +138,8 @@ final class LocationEndpoints {
     }
 
     private static Endpoint<Friends> erase() {
-        Field<String> user = FriendsFields.USER_ID;
-        return new Endpoint<>(
-                409,
-                Endpoint.Method.DELETE,
-                LOCATIONS_OF_USER,
-                Endpoint.Scope.WRITE,
-                "Deletes a user's location history",
-                List.of(user),
-                Optional.empty(),
-                new Verb.Submit<>(
-                        Result.of(Result.Member.of(user)),
-                        request -> Read.good(new Verb.Intent<>(route(request), new EraseLocations(user(request))))));
-    }
-
-    private static UserId user(Request request) {
-        return new UserId(request.tenant(), request.get(FriendsFields.USER_ID));
-    }
-
-    private static Route route(Request request) {
-        return Route.of(request.tenant(), request.get(FriendsFields.USER_ID));
+        return RecordEndpoint.delete(409, LOCATIONS_OF_USER, Endpoint.Scope.WRITE, "Deletes a user's location history")
+                .submits(EraseLocations.class, UserId.class);
     }
 
     private static Endpoint<Friends> nearby() {

@@ -102,7 +102,8 @@ public final class BoardEndpoints {
         String id = request.get(LeaderboardFields.ID);
         return Read.good(new Verb.Inquiry<>(
                 SpreadNames.has(request) ? Route.lowest(tenant) : Route.of(tenant, id),
-                (state, now) -> state.readSeason(
+                (state, now) -> BoardAnswers.readSeason(
+                        state,
                         BoardKeys.name(tenant, id),
                         Optional.empty(),
                         row -> new Finding.Found<>(Answer.done(BoardAnswers.Settings.of(state, row))))));

@@ -2,6 +2,7 @@ package io.windlass.features.leaderboard.api;
 
 import io.windlass.features.leaderboard.board.BoardKeys;
 import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.core.BoardAnswers;
 import io.windlass.features.leaderboard.core.LeaderboardFields;
 import io.windlass.features.leaderboard.core.Leaderboards;
 import io.windlass.features.leaderboard.core.SpreadNames;
@@ -131,8 +132,11 @@ public final class RankEndpoints {
         String id = request.get(LeaderboardFields.ID);
         return new Verb.Inquiry<>(
                 Route.of(tenant, id),
-                (state, now) -> state.readSeason(
-                        BoardKeys.name(tenant, id), season, row -> query.apply(new LocalRanks(request, state, row))));
+                (state, now) -> BoardAnswers.readSeason(
+                        state,
+                        BoardKeys.name(tenant, id),
+                        season,
+                        row -> query.apply(new LocalRanks(request, state, row))));
     }
 
     private static Read<Verb.Watching<Leaderboards>> watching(Request request) {

@@ -1,15 +1,19 @@
 package io.windlass.features.leaderboard.core;
 
+import io.windlass.base.wire.Id128;
 import io.windlass.features.leaderboard.board.Leaderboard;
 import io.windlass.features.leaderboard.board.Operator;
 import io.windlass.features.leaderboard.board.Tie;
 import io.windlass.features.leaderboard.season.Season;
+import io.windlass.kernel.answer.Answer;
+import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.record.Pages;
 import io.windlass.kernel.record.Property;
 import io.windlass.kernel.record.RecordDocument;
 import io.windlass.kernel.record.StoredCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** The answers about leaderboards as a whole and their seasons. */
@@ -106,5 +110,19 @@ public final class BoardAnswers {
                     listed,
                     last.before() == 0 ? Optional.empty() : Optional.of(Integer.toString(last.ordinal() - 1)));
         }
+    }
+
+    /** Runs a query on a season, by default the current one; refuses if it or the leaderboard is missing. */
+    public static Finding<Leaderboards> readSeason(
+            Leaderboards state,
+            Id128 name,
+            Optional<Long> ordinal,
+            Function<Leaderboard, Finding<Leaderboards>> query) {
+        Optional<Leaderboard> current = state.find(name);
+        LeaderboardRejection missing =
+                current.isEmpty() ? LeaderboardRejection.LEADERBOARD_NOT_FOUND : LeaderboardRejection.SEASON_NOT_FOUND;
+        return current.flatMap(row -> state.inSeason(row, ordinal))
+                .map(query)
+                .orElseGet(() -> new Finding.Found<>(Answer.rejected(missing)));
     }
 }

@@ -8,7 +8,6 @@ import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -87,11 +86,6 @@ public record GuardedChange(MemberChange change, List<Expected> expected) implem
 
     public static GuardedChange read(Source source) {
         MemberChange change = source.u16() == PutScores.NUMBER ? PutScores.read(source) : RemoveMembers.read(source);
-        int count = source.u32();
-        List<Expected> expected = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            expected.add(Expected.read(source, change));
-        }
-        return new GuardedChange(change, expected);
+        return new GuardedChange(change, source.list(source.u32(), item -> Expected.read(item, change)));
     }
 }

@@ -16,8 +16,6 @@ import io.windlass.features.leaderboard.score.ScoreChange;
 import io.windlass.features.leaderboard.season.ClosedSeason;
 import io.windlass.features.leaderboard.season.ClosedSeasons;
 import io.windlass.features.leaderboard.season.Season;
-import io.windlass.kernel.answer.Answer;
-import io.windlass.kernel.query.Finding;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -33,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /** The leaderboards of one partition. */
@@ -220,17 +217,6 @@ public final class Leaderboards {
     /** Returns the leaderboard in season {@code ordinal}, by default the current one. */
     public Optional<Leaderboard> inSeason(Leaderboard now, Optional<Long> ordinal) {
         return ordinal.map(named -> inSeason(now, named)).orElse(Optional.of(now));
-    }
-
-    /** Runs a query on a season, by default the current one; refuses if it or the leaderboard is missing. */
-    public Finding<Leaderboards> readSeason(
-            Id128 name, Optional<Long> ordinal, Function<Leaderboard, Finding<Leaderboards>> query) {
-        Optional<Leaderboard> current = find(name);
-        LeaderboardRejection missing =
-                current.isEmpty() ? LeaderboardRejection.LEADERBOARD_NOT_FOUND : LeaderboardRejection.SEASON_NOT_FOUND;
-        return current.flatMap(row -> inSeason(row, ordinal))
-                .map(query)
-                .orElseGet(() -> new Finding.Found<>(Answer.rejected(missing)));
     }
 
     /** Returns up to {@code limit} seasons, newest first. */

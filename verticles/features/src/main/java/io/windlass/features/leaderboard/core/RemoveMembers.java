@@ -11,7 +11,6 @@ import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,11 +52,7 @@ public record RemoveMembers(int tenant, String leaderboard, List<Player> players
     static RemoveMembers read(Source source) {
         int tenant = source.u32();
         String leaderboard = source.text();
-        int count = source.u32();
-        List<Player> players = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            players.add(Player.of(tenant, leaderboard, source.text()));
-        }
+        List<Player> players = source.list(source.u32(), item -> Player.of(tenant, leaderboard, item.text()));
         return new RemoveMembers(tenant, leaderboard, players);
     }
 }

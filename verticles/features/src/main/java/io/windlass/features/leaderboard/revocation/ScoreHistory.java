@@ -135,7 +135,8 @@ public final class ScoreHistory implements Question<Leaderboards> {
             Player player,
             Optional<Long> season,
             BiFunction<Leaderboard, Held, Finding<Leaderboards>> follow) {
-        return committed.readSeason(
+        return BoardAnswers.readSeason(
+                committed,
                 player.leaderboardName(),
                 season,
                 row -> committed
