@@ -2,10 +2,12 @@ package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -79,16 +81,11 @@ public record GuardedChange(MemberChange change, List<Expected> expected) implem
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
         return expected.stream().allMatch(one -> one.equals(Expected.of(state, one.player())))
                 ? change.decide(state, moment)
-                : LeaderboardCommand.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
+                : Outcome.refused(LeaderboardRejection.SCORES_CHANGED_MEANWHILE);
     }
 
     public static GuardedChange read(Source source) {
         MemberChange change = source.u16() == PutScores.NUMBER ? PutScores.read(source) : RemoveMembers.read(source);
-        int count = source.u32();
-        List<Expected> expected = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            expected.add(Expected.read(source, change));
-        }
-        return new GuardedChange(change, expected);
+        return new GuardedChange(change, source.list(source.u32(), item -> Expected.read(item, change)));
     }
 }

@@ -1,11 +1,21 @@
 package io.windlass.features.leaderboard.core;
 
 import io.windlass.base.check.Invariant;
-import io.windlass.base.wire.Hashes;
 import io.windlass.base.wire.Id128;
-import io.windlass.base.wire.Sink;
-import io.windlass.features.leaderboard.core.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Leaderboard.Rules;
+import io.windlass.features.leaderboard.board.Player;
+import io.windlass.features.leaderboard.board.Spread;
 import io.windlass.features.leaderboard.keyspace.Keyspace;
+import io.windlass.features.leaderboard.profile.Profiles;
+import io.windlass.features.leaderboard.score.Held;
+import io.windlass.features.leaderboard.score.Points;
+import io.windlass.features.leaderboard.score.Score;
+import io.windlass.features.leaderboard.score.ScoreChange;
+import io.windlass.features.leaderboard.season.ClosedSeason;
+import io.windlass.features.leaderboard.season.ClosedSeasons;
+import io.windlass.features.leaderboard.season.Season;
 import io.windlass.kernel.rule.CommandId;
 import io.windlass.kernel.rule.DecidedId;
 import io.windlass.kernel.rule.Moment;
@@ -27,9 +37,6 @@ import java.util.stream.LongStream;
 public final class Leaderboards {
     static final RowType<NamedRow> NAMES = NamedRow.rows("leaderboard-names");
     private static final RowType<DecidedId> EVENTS = DecidedId.rows("score-events");
-
-    /** Caches the last name hash, since consecutive scores are often for the same leaderboard. */
-    private static volatile Name newest = new Name(0, "", Hashes.ofTenantText(0, ""));
 
     public static final List<RowType<?>> TABLES = Keyspace.tablesAfter(
             Leaderboard.ROWS,
@@ -69,8 +76,6 @@ public final class Leaderboards {
     private final Winners winners;
     private final Keyspace keys;
 
-    private record Name(int tenant, String leaderboard, Id128 hash) {}
-
     /**
      * Creates the state over the tables of {@code source}.
      *
@@ -96,22 +101,6 @@ public final class Leaderboards {
         leaderboards.follow(ends);
         leaderboards.follow(byName);
         closedSeasons.follow(closed);
-    }
-
-    /** The key of a leaderboard. */
-    public static Id128 name(int tenant, String leaderboard) {
-        Name known = newest;
-        if (known.tenant != tenant || !known.leaderboard.equals(leaderboard)) {
-            known = new Name(tenant, leaderboard, Hashes.ofTenantText(tenant, leaderboard));
-            newest = known;
-        }
-        return known.hash;
-    }
-
-    /** The key of a user on a leaderboard. */
-    public static Id128 member(Id128 leaderboard, String user) {
-        byte[] scope = new Sink(2 * Long.BYTES).u128(leaderboard).array();
-        return Hashes.sha256Of128(scope, user.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The external ranking engine. */
@@ -256,7 +245,7 @@ public final class Leaderboards {
     }
 
     /** The score of a player in the season of a leaderboard. */
-    Optional<Score> score(Leaderboard leaderboard, Player player) {
+    public Optional<Score> score(Leaderboard leaderboard, Player player) {
         return score(leaderboard.member(player));
     }
 
@@ -267,7 +256,7 @@ public final class Leaderboards {
     }
 
     /** The row of a member that has a score. */
-    Optional<Score> score(Id128 member) {
+    public Optional<Score> score(Id128 member) {
         return scores.find(Key.of(member)).filter(Score::isRanked);
     }
 
@@ -342,7 +331,7 @@ public final class Leaderboards {
 
     /** Clears the scores of the command's members. */
     void remove(RemoveMembers command) {
-        find(name(command.tenant(), command.leaderboard()))
+        find(BoardKeys.name(command.tenant(), command.leaderboard()))
                 .ifPresent(row -> command.players().forEach(one -> remove(row, one)));
     }
 
@@ -355,12 +344,11 @@ public final class Leaderboards {
     }
 
     /** Restores the score that a player had before the revoked events. */
-    void revoke(ScoresRevoked event, long sequence) {
-        leaderboards.put(leaderboard(event.leaderboard()).revoked(sequence));
-        scores.put(
-                row(event.cause().member()).orElseThrow().having(event.cause().then()));
-        profiles.removeMetadata(event.cause().member());
-        amend(event.leaderboard(), event.cause().season(), sequence);
+    public void revoke(long leaderboard, long season, Id128 member, Held restored, long sequence) {
+        leaderboards.put(leaderboard(leaderboard).revoked(sequence));
+        scores.put(row(member).orElseThrow().having(restored));
+        profiles.removeMetadata(member);
+        amend(leaderboard, season, sequence);
     }
 
     /** Has the final standings of a season written again, if it is closed. */

@@ -3,12 +3,14 @@ package io.windlass.features.leaderboard.core;
 import io.windlass.base.wire.Id128;
 import io.windlass.base.wire.Sink;
 import io.windlass.base.wire.Source;
+import io.windlass.features.leaderboard.board.BoardKeys;
+import io.windlass.features.leaderboard.board.Leaderboard;
+import io.windlass.features.leaderboard.board.Player;
 import io.windlass.features.leaderboard.keyspace.KeyRejection;
 import io.windlass.kernel.record.Message;
 import io.windlass.kernel.rule.FreesSpace;
 import io.windlass.kernel.rule.Moment;
 import io.windlass.kernel.rule.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,13 +32,13 @@ public record RemoveMembers(int tenant, String leaderboard, List<Player> players
 
     @Override
     public Outcome<Leaderboards> decide(Leaderboards state, Moment moment) {
-        Id128 name = Leaderboards.name(tenant, leaderboard);
+        Id128 name = BoardKeys.name(tenant, leaderboard);
         if (state.keys().hash(name, moment).isPresent()) {
             return Outcome.refused(KeyRejection.WRONG_TYPE);
         }
         Optional<Leaderboard> found = Members.of(state, name, moment).leaderboard();
         if (found.isPresent() && !found.get().rules().isRankedHere()) {
-            return LeaderboardCommand.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
+            return Outcome.refused(LeaderboardRejection.LEADERBOARD_SPREAD);
         }
         long there = players.stream()
                 .distinct()
@@ -50,11 +52,7 @@ public record RemoveMembers(int tenant, String leaderboard, List<Player> players
     static RemoveMembers read(Source source) {
         int tenant = source.u32();
         String leaderboard = source.text();
-        int count = source.u32();
-        List<Player> players = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            players.add(Player.of(tenant, leaderboard, source.text()));
-        }
+        List<Player> players = source.list(source.u32(), item -> Player.of(tenant, leaderboard, item.text()));
         return new RemoveMembers(tenant, leaderboard, players);
     }
 }
